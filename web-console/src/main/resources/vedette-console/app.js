@@ -8,6 +8,9 @@ import {Info} from './info.js';
 import {Charts} from './charts.js';
 import {Shell} from './shell.js';
 import {Events} from './events.js';
+import {go, route} from './route.js';
+import {may} from './session.js';
+import {PAGES} from './operating/pages.js';
 
 const {h, render} = window.preact;
 const {useEffect, useState} = window.preactHooks;
@@ -23,20 +26,6 @@ const ICON = {ok: '✓', info: 'i', warn: '!', alert: '!!', off: '–'};
 const SIGN = {alert: '🔴 ', warn: '🟠 ', off: '⚫ '};
 /** Conditions that stand open below the headline; the others are a click away. */
 const OTHERS_MAX = 3;
-
-function route() {
-  const [view, ...rest] = location.hash.slice(1).split('/');
-  let node = rest.join('/');
-  try {
-    node = decodeURIComponent(node);
-  } catch { /* A broken escape: no node has such a name, and the page says so. */ }
-  return {view: VIEWS.some(([id]) => id === view) ? view : 'overview', node};
-}
-
-/** Opens a view, for a node if one is given. */
-function go(view, node) {
-  location.hash = node ? `${view}/${encodeURIComponent(node)}` : view;
-}
 
 function useTheme() {
   const [theme, setTheme] = useState(() => localStorage.getItem('theme') || 'auto');
@@ -101,7 +90,10 @@ function Headline({headline: told, failovers}) {
 
 function App() {
   const [, redraw] = useState(0);
-  const [{view, node}, setRoute] = useState(route);
+  const [{view: asked, path, query}, setRoute] = useState(route);
+  const page = PAGES.find(p => p.id === asked && may(p.role || 'viewer'));
+  const view = page || VIEWS.some(([id]) => id === asked) ? asked : 'overview';
+  const node = path[0] || '';
   const [theme, nextTheme] = useTheme();
   useEffect(() => {
     let asked = false;
@@ -123,7 +115,8 @@ function App() {
     };
   }, []);
   const state = live.state;
-  const views = VIEWS.filter(([id]) => id !== 'shell' || !state.readOnly);
+  const views = VIEWS.filter(([id]) => id !== 'shell' || !state.readOnly)
+    .concat(PAGES.filter(p => p.name && may(p.role || 'viewer')).map(p => [p.id, p.name]));
   return h('div', {class: live.connection === 'lost' ? 'page stale' : 'page'},
     h('a', {class: 'skip', href: '#overview', onClick: e => {
       e.preventDefault();
@@ -139,6 +132,7 @@ function App() {
         {auto: '◐', light: '☀', dark: '☾'}[theme])),
     h(Headline, state),
     h('main', {id: 'main', tabIndex: -1},
+      page && h(page.component, {state, path, query}),
       view === 'overview' && h('div', {class: 'overview'},
         h(Topology, {state, onOpen: id => go('info', id)}),
         h(FailoverCard, {state}),

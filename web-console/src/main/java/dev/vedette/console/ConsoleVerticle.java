@@ -123,7 +123,8 @@ public final class ConsoleVerticle extends VerticleBase {
             cluster.switched(news, System.currentTimeMillis());
             showSoon();
         });
-        return http.listen()
+        return http.listen(api -> OperatingRoutes.mount(
+                        api, vertx, options, tls, () -> cluster.view(System.currentTimeMillis()), calls))
                 .recover(cause -> Future.failedFuture(new IOException(
                         "Console cannot listen on " + options.host() + ":" + options.port() + ": " + cause.getMessage(),
                         cause)))

@@ -9,9 +9,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -272,11 +272,7 @@ public final class ClusterState {
     /** Addresses of all nodes that the sentinels name and that do not speak for themselves on the event bus. */
     public List<String> onRolls(long nowMillis) {
         return rolls.values().stream()
-                .flatMap(roll -> Stream.of(
-                                Stream.of(roll.master()),
-                                roll.replicas().stream().map(RollCall.Entry::id),
-                                roll.sentinels().stream().map(RollCall.Entry::id))
-                        .flatMap(ids -> ids))
+                .flatMap(RollCall.Roll::ids)
                 .distinct()
                 .filter(id -> !isOnBus(id, nowMillis))
                 .limit(NODES_MAX)
@@ -362,8 +358,7 @@ public final class ClusterState {
                 nowMillis,
                 reach(nowMillis),
                 named.entrySet().stream()
-                        .map(family -> new ClusterView.Family(
-                                family.getKey(), family.getValue(), quorumProblem(family.getKey())))
+                        .map(family -> family(family.getKey(), family.getValue()))
                         .sorted(Comparator.comparing(ClusterView.Family::name))
                         .toList(),
                 List.copyOf(views.values()),
@@ -371,9 +366,15 @@ public final class ClusterState {
                 List.copyOf(events));
     }
 
-    private String quorumProblem(String name) {
+    private ClusterView.Family family(String name, String master) {
         RollCall.Roll roll = rolls.get(name);
-        return roll == null ? "" : roll.quorumProblem();
+        return roll == null
+                ? new ClusterView.Family(name, master, "")
+                : new ClusterView.Family(
+                        name,
+                        master,
+                        roll.quorumProblem(),
+                        Set.copyOf(roll.ids().toList()));
     }
 
     private ClusterView.Reach reach(long nowMillis) {

@@ -1,6 +1,7 @@
 package dev.vedette.console.observe;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * The whole cluster at one moment. Immutable.
@@ -40,6 +41,12 @@ public record ClusterView(
      * @param name the name
      * @param master id of the node that is its master, by the latest configuration that the console knows of
      * @param quorumProblem why the sentinels could not authorise a failover now; empty if they could, or did not say
+     * @param listed ids of the servers and sentinels that a sentinel listed for it; empty until one has
      */
-    public record Family(String name, String master, String quorumProblem) {}
+    public record Family(String name, String master, String quorumProblem, Set<String> listed) {
+
+        public Family(String name, String master, String quorumProblem) {
+            this(name, master, quorumProblem, Set.of());
+        }
+    }
 }

@@ -31,12 +31,15 @@ public final class RollCall {
      * @param sentinels the sentinels, the one that says so included
      */
     public record Roll(
-            String name,
-            String master,
-            long epoch,
-            String quorumProblem,
-            List<Entry> replicas,
-            List<Entry> sentinels) {}
+            String name, String master, long epoch, String quorumProblem, List<Entry> replicas, List<Entry> sentinels) {
+
+        /** Everybody on it. */
+        Stream<String> ids() {
+            return Stream.concat(
+                    Stream.of(master),
+                    Stream.concat(replicas.stream(), sentinels.stream()).map(Entry::id));
+        }
+    }
 
     /**
      * A node on the roll.

@@ -2,6 +2,10 @@ package dev.vedette.console.show;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.ConsoleTls;
+import dev.vedette.console.api.Api;
+import dev.vedette.console.api.AuditLog;
+import dev.vedette.console.api.Caller;
+import dev.vedette.console.api.Role;
 import dev.vedette.console.metrics.MonitoringRoutes;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
@@ -13,6 +17,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -78,8 +83,13 @@ public final class ConsoleServer {
 
     /** Opens the port; fails if it is taken. The result is the port in use. */
     public Future<Integer> listen() {
+        return listen(api -> {});
+    }
+
+    /** As {@link #listen()}, with further routes. */
+    public Future<Integer> listen(Consumer<Api> routes) {
         state.advance(cluster.view(clock.getAsLong()));
-        return server.requestHandler(router()).listen().map(HttpServer::actualPort);
+        return server.requestHandler(router(routes)).listen().map(HttpServer::actualPort);
     }
 
     /** Shows the cluster as it is now to every browser. */
@@ -95,7 +105,7 @@ public final class ConsoleServer {
         return server.close();
     }
 
-    private Router router() {
+    private Router router(Consumer<Api> routes) {
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
         router.get("/health").handler(this::health);
@@ -111,6 +121,11 @@ public final class ConsoleServer {
                     .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
                     .handler(context -> command(context, shell));
         }
+        AuditLog audit = (context, user, node, action, outcome) -> {
+            log.log(System.Logger.Level.INFO, "Console: " + action + " at " + node + ": " + outcome);
+            return Future.succeededFuture();
+        };
+        routes.accept(new Api(router, audit, options.readOnly()));
         router.route("/api/*").handler(context -> refuse(context, 404, "No such resource."));
         // The version is part of a library's path.
         router.route("/webjars/*")
@@ -135,6 +150,7 @@ public final class ConsoleServer {
             refuse(context, 403, refusal);
             return;
         }
+        new Caller("", Role.ADMINISTRATOR).attachTo(context);
         context.next();
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.console.show;
 
 import dev.vedette.console.condition.Condition;
+import dev.vedette.console.condition.ConditionJson;
 import dev.vedette.console.condition.Headline;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Writes the state of the cluster as JSON: whole, and as the difference from the version before.
  *
  * <p>A difference holds {@code version} and {@code base} (the version that it is to be applied to), {@code now},
- * {@code headline} if it changed, {@code nodes} that changed (whole, but without INFO), {@code info} (node to section to
+ * {@code headline} and {@code families} if they changed, {@code nodes} that changed (whole, but without INFO), {@code info} (node to section to
  * field; null means gone), {@code gone} (ids of nodes), {@code samples} (node to new samples), {@code failovers} that
  * changed (whole) and {@code events} that are new.
  *
@@ -39,6 +40,7 @@ final class StateJson {
     private Map<String, InfoFields> infos = new HashMap<>();
     private final Map<String, Long> samplesSent = new HashMap<>();
     private Map<Long, Failover> failovers = new HashMap<>();
+    private JsonArray families = new JsonArray();
     private long nextEvent;
 
     StateJson(ClusterState state, boolean readOnly) {
@@ -59,6 +61,11 @@ final class StateJson {
         Headline nextHeadline = Headline.of(next);
         if (!nextHeadline.equals(headline)) {
             delta.put("headline", headline(nextHeadline));
+        }
+        JsonArray nextFamilies = ConditionJson.families(next);
+        if (!nextFamilies.equals(families)) {
+            families = nextFamilies;
+            delta.put("families", families);
         }
         Map<String, JsonObject> nextNodes = new LinkedHashMap<>();
         Map<String, InfoFields> nextInfos = new HashMap<>();
@@ -141,6 +148,7 @@ final class StateJson {
         present.events().forEach(e -> events.add(FailoverJson.of(e)));
         return full.put("now", present.nowMillis())
                 .put("headline", headline(presentHeadline))
+                .put("families", families)
                 .put("nodes", allNodes)
                 .put("info", info)
                 .put("samples", samples)
@@ -215,13 +223,7 @@ final class StateJson {
     private static JsonObject headline(Headline headline) {
         JsonArray others = new JsonArray();
         for (Condition condition : headline.others()) {
-            others.add(new JsonObject()
-                    .put("level", condition.severity().name().toLowerCase(Locale.ROOT))
-                    .put("code", condition.code())
-                    .put("title", condition.title())
-                    .put("detail", condition.text())
-                    .put("advice", condition.advice())
-                    .put("nodes", new JsonArray(condition.nodes())));
+            others.add(ConditionJson.of(condition));
         }
         return new JsonObject()
                 .put("level", headline.level())

@@ -1,0 +1,120 @@
+package dev.vedette.console.api;
+
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.util.function.Supplier;
+
+/** Mounts JSON routes, each with the least role that may call it. */
+public final class Api {
+
+    private static final int BODY_BYTES_MAX = 256 << 10;
+
+    /** Answers a request. A {@link Refusal}, thrown or as the failure, becomes an error answer; anything else is a bug. */
+    @FunctionalInterface
+    public interface Endpoint {
+        Future<JsonObject> answer(ApiRequest request);
+    }
+
+    private final Router router;
+    private final AuditLog audit;
+    private final boolean readOnly;
+
+    /**
+     * Adds to a router whose earlier handlers attach the {@link Caller}.
+     *
+     * @param readOnly true limits everybody to what a viewer may do
+     */
+    public Api(Router router, AuditLog audit, boolean readOnly) {
+        this.router = router;
+        this.audit = audit;
+        this.readOnly = readOnly;
+    }
+
+    public void get(String path, Role role, Endpoint endpoint) {
+        router.get(path)
+                .handler(demand(role))
+                .handler(context -> serve(context, () -> endpoint.answer(request(context, new JsonObject()))));
+    }
+
+    public void post(String path, Role role, Endpoint endpoint) {
+        post(path, role, BODY_BYTES_MAX, endpoint);
+    }
+
+    public void post(String path, Role role, int bodyBytesMax, Endpoint endpoint) {
+        // A route of its own, so that the body of a refused request is not buffered.
+        router.post(path).handler(demand(role));
+        router.post(path)
+                .handler(BodyHandler.create(false).setBodyLimit(bodyBytesMax))
+                .handler(context -> serve(context, () -> endpoint.answer(request(context, body(context)))));
+    }
+
+    /** A handler that passes on only the requests of this role or a higher one. */
+    public Handler<RoutingContext> demand(Role role) {
+        return context -> {
+            try {
+                request(context, new JsonObject()).require(role);
+            } catch (Refusal refusal) {
+                fail(context, refusal);
+                return;
+            }
+            context.next();
+        };
+    }
+
+    private ApiRequest request(RoutingContext context, JsonObject body) {
+        Caller caller = Caller.of(context);
+        if (caller == null) {
+            throw new Refusal(401, "Log in first.");
+        }
+        return new ApiRequest(context, body, caller, audit, readOnly);
+    }
+
+    /** The body of a POST; refuses one that is no JSON object. */
+    public static JsonObject body(RoutingContext context) {
+        JsonObject body;
+        try {
+            body = context.body().asJsonObject();
+        } catch (RuntimeException notJson) {
+            body = null;
+        }
+        if (body == null) {
+            throw new Refusal(400, "The body is no JSON object.");
+        }
+        return body;
+    }
+
+    /** Sends what {@code answer} yields, or its failure. Checks no role. */
+    public static void serve(RoutingContext context, Supplier<Future<JsonObject>> answer) {
+        Future.succeededFuture()
+                .compose(now -> answer.get())
+                .onSuccess(body -> send(context, 200, body))
+                .onFailure(cause -> fail(context, cause));
+    }
+
+    public static void fail(RoutingContext context, Throwable cause) {
+        if (cause instanceof Refusal refusal) {
+            refuse(context, refusal.status(), String.valueOf(refusal.getMessage()));
+        } else {
+            context.fail(cause);
+        }
+    }
+
+    public static void refuse(RoutingContext context, int status, String reason) {
+        send(context, status, new JsonObject().put("error", reason));
+    }
+
+    public static void send(RoutingContext context, int status, JsonObject body) {
+        HttpServerResponse response = context.response();
+        if (!response.closed() && !response.headWritten()) {
+            response.setStatusCode(status)
+                    .putHeader("Content-Type", "application/json; charset=utf-8")
+                    .putHeader("Cache-Control", "no-store")
+                    .end(body.toBuffer());
+        }
+    }
+}

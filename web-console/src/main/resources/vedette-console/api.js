@@ -1,0 +1,22 @@
+// Requests to the console. A failure is an Error with a message for the user and the HTTP status (0 without an answer).
+import {t, told} from './i18n.js';
+
+async function request(url, options) {
+  let response;
+  let body;
+  try {
+    response = await fetch(url, options);
+    body = await response.json();
+  } catch (error) {
+    if (error.name === 'AbortError') throw error;
+    throw Object.assign(new Error(t('The console does not answer.')), {status: response?.status ?? 0});
+  }
+  if (response.ok) return body;
+  if (response.status === 401) dispatchEvent(new Event('session-doubtful'));
+  throw Object.assign(new Error(told(body.error)), {status: response.status});
+}
+
+export const get = (path, query, signal) => request(query ? `${path}?${new URLSearchParams(query)}` : path, {signal});
+
+export const post = (path, body = {}, signal) =>
+  request(path, {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body), signal});

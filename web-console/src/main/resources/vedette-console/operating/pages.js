@@ -1,0 +1,2 @@
+// The pages for nodes, operations and keys.
+export const PAGES = [];

@@ -1,0 +1,4 @@
+// Who uses the page.
+import {live} from './live.js';
+
+export const may = role => role === 'viewer' || !live.state.readOnly;

@@ -1,0 +1,181 @@
+package dev.vedette.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.wire.testing.Eventually;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.logging.LoggingPreferences;
+
+/** A headless Chromium for the console's tests. Starting one takes seconds, so a test class shares it. */
+public final class Browser implements AutoCloseable {
+
+    private static final int WIDTH = 1400;
+    private static final int HEIGHT = 900;
+
+    private final ChromeDriver driver;
+
+    private Browser(ChromeDriver driver) {
+        this.driver = driver;
+    }
+
+    public static Browser start(Path profile) {
+        LoggingPreferences logs = new LoggingPreferences();
+        logs.enable(LogType.BROWSER, Level.WARNING);
+        ChromeOptions options = new ChromeOptions();
+        options.setBinary("/usr/bin/chromium");
+        options.addArguments(
+                "--headless=new",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--accept-lang=en",
+                "--window-size=" + WIDTH + "," + HEIGHT,
+                "--user-data-dir=" + profile);
+        options.setExperimentalOption(
+                "prefs", Map.of("credentials_enable_service", false, "profile.password_manager_leak_detection", false));
+        options.setCapability("goog:loggingPrefs", logs);
+        File program = new File(System.getProperty("webdriver.chrome.driver", "/usr/bin/chromedriver"));
+        return new Browser(new ChromeDriver(
+                new ChromeDriverService.Builder()
+                        .usingDriverExecutable(program)
+                        .usingAnyFreePort()
+                        .build(),
+                options));
+    }
+
+    public ChromeDriver driver() {
+        return driver;
+    }
+
+    /** Loads a page afresh, at full width, and forgets the complaints of the one before. */
+    public void open(String url) {
+        driver.get("about:blank");
+        driver.manage().logs().get(LogType.BROWSER);
+        resize(WIDTH);
+        driver.get(url);
+    }
+
+    /** Changes what follows the # in the address. */
+    public void go(String hash) {
+        script("location.hash = arguments[0]", hash);
+    }
+
+    public WebElement find(String css) {
+        return driver.findElement(By.cssSelector(css));
+    }
+
+    public List<WebElement> all(String css) {
+        return driver.findElements(By.cssSelector(css));
+    }
+
+    public String text(String css) {
+        return find(css).getText();
+    }
+
+    public void click(String css) {
+        Eventually.holds(css + " can be clicked", () -> {
+            WebElement element = find(css);
+            assertTrue(element.isEnabled(), "it is disabled");
+            element.click();
+        });
+    }
+
+    public void type(String css, CharSequence... keys) {
+        Eventually.holds(css + " takes keys", () -> find(css).sendKeys(keys));
+    }
+
+    /** Waits until an element shows {@code part}, and returns all its text. */
+    public String awaitText(String css, String part) {
+        return Eventually.match(css + " shows " + part, () -> text(css), text -> text.contains(part));
+    }
+
+    public @Nullable Object script(String script, Object... arguments) {
+        return driver.executeScript(script, arguments);
+    }
+
+    public void resize(int width) {
+        resize(width, HEIGHT);
+    }
+
+    private void resize(int width, int height) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    public void dark(boolean dark) {
+        driver.executeCdpCommand(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
+    }
+
+    /** The page needs no sideways scrolling. */
+    public void assertFits() {
+        Eventually.equal(
+                "the overflow of " + driver.getCurrentUrl(),
+                "0",
+                () -> String.valueOf(
+                        script("return document.documentElement.scrollWidth - document.documentElement.clientWidth")));
+    }
+
+    /** No script error, failed request or breach of the content security policy, but those that contain an expected text. */
+    public void noComplaints(String... expected) {
+        assertEquals(
+                List.of(),
+                driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+                        .map(LogEntry::getMessage)
+                        .filter(message -> Stream.of(expected).noneMatch(message::contains))
+                        .toList());
+    }
+
+    /** With {@code -Dvedette.screenshots=DIR}, saves the page at three widths, light and dark. */
+    public void screenshots(String name) {
+        String folder = System.getProperty("vedette.screenshots");
+        if (folder == null) {
+            return;
+        }
+        for (int width : List.of(390, 1024, WIDTH)) {
+            resize(width, width == 390 ? 1800 : 1100);
+            for (String scheme : List.of("dark", "light")) {
+                dark(scheme.equals("dark"));
+                driver.executeAsyncScript("setTimeout(arguments[0], 700)"); // Transitions end.
+                try {
+                    Files.write(
+                            Files.createDirectories(Path.of(folder))
+                                    .resolve(name + "-" + width + "-" + scheme + ".png"),
+                            driver.getScreenshotAs(OutputType.BYTES));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        }
+        resize(WIDTH);
+    }
+
+    @Override
+    public void close() {
+        driver.quit();
+    }
+}
