@@ -1,5 +1,7 @@
 package dev.vedette.launcher;
 
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -166,6 +168,73 @@ class AppendOnlyIT {
             replica.awaitSynced(master);
             assertEquals("0", master.info("stats", "sync_full"), "of the replica that was killed");
             assertEquals(digest(master), digest(replica));
+        }
+    }
+
+    /** The file is cut in the midst of a command, as by a power cut; one replica has all, the other a part of the rest. */
+    @Test
+    void aMasterTakesBackFromItsReplicasWhatItsFileLost() throws Exception {
+        try (Servers servers = new Servers(folder)) {
+            Node master = servers.start(Maker.VEDETTE, "appendonly yes");
+            Node behind = servers.start(Maker.VEDETTE);
+            Node ahead = servers.start(Maker.VEDETTE, "appendonly yes");
+            for (Node replica : List.of(behind, ahead)) {
+                replica.follow(master);
+                replica.awaitSynced(master);
+                Eventually.match("the file names the replica", () -> manifest(master), text -> text.contains(":" + replica.port()));
+            }
+            Path increment = master.file("appendonlydir/appendonly.aof.1.incr.aof");
+            long kept;
+            try (Talk talk = master.talk()) {
+                talk.text("SELECT", "3");
+                talk.text("SET", "kept", "1");
+                kept = Files.size(increment) + 7;
+            }
+            fill(master, "both");
+            behind.awaitSynced(master);
+            Ask.text(behind.port(), "REPLICAOF", "127.0.0.1", "0");
+            fill(master, "one");
+            ahead.awaitSynced(master);
+            String digest = digest(master);
+            master.signal("KILL");
+            try (FileChannel file = FileChannel.open(increment, StandardOpenOption.WRITE)) {
+                file.truncate(kept);
+            }
+
+            master.start();
+            master.awaitServing();
+            assertEquals(digest, digest(master), master.log());
+            behind.follow(master);
+            fill(master, "after");
+            digest = digest(master);
+            for (Node replica : List.of(behind, ahead)) {
+                replica.awaitSynced(master);
+                assertEquals(digest, digest(replica));
+                replica.signal("KILL");
+            }
+            assertEquals("0", master.info("stats", "sync_full"));
+            master.signal("KILL");
+            master.start();
+            master.awaitServing();
+            assertEquals(digest, digest(master), "the file has the tail, too");
+        }
+    }
+
+    @Test
+    void theFileNamesANewHistoryBeforeItsFirstWrite() throws Exception {
+        try (Servers servers = new Servers(folder)) {
+            Node master = servers.start(Maker.REDIS);
+            Node replica = servers.start(Maker.VEDETTE, "appendonly yes");
+            replica.follow(master);
+            replica.awaitSynced(master);
+            awaitHistory(replica, master);
+            replica.awaitInfo("persistence", "aof_rewrite_in_progress", "0");
+            try (Talk talk = replica.talk()) {
+                talk.text("REPLICAOF", "NO", "ONE");
+                talk.text("SET", "own", "1");
+            }
+            String manifest = manifest(replica);
+            assertTrue(manifest.contains(replica.info("replication", "master_replid")), manifest);
         }
     }
 

@@ -113,6 +113,7 @@ public final class ReplicationVerticle extends VerticleBase {
                 history.savedUpTo(saved.offset());
                 follower.saved();
             }
+            case ToReplication.TailWanted wanted -> follower.giveTail(wanted);
             case ToReplication.SnapshotChunk chunk -> primary.chunk(chunk);
             case ToReplication.SnapshotDone done -> primary.done(done);
             case ToReplication.ConfigChanged changed -> {

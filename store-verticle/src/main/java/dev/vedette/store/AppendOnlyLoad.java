@@ -1,5 +1,7 @@
 package dev.vedette.store;
 
+import dev.vedette.store.role.TailRecovery;
+import dev.vedette.store.command.OtherServers;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -44,6 +46,7 @@ final class AppendOnlyLoad {
     }
 
     private static final int RECENT_BYTES_MAX = 16 << 20;
+    private static final int SELECT_BYTES_MAX = 33;
 
     private final ServerState server;
     private final Dispatcher dispatcher;
@@ -53,6 +56,8 @@ final class AppendOnlyLoad {
 
     private final Deque<StoredFiles.Part> left = new ArrayDeque<>();
     private @Nullable StoredFiles files;
+    private @Nullable OtherServers toReplicas;
+    private int tailBytes;
     private int database;
     private long lastCommandBytes;
     private boolean foreign;
@@ -72,6 +77,12 @@ final class AppendOnlyLoad {
 
     private void log(System.Logger.Level level, String text) {
         server.log.log(level, text);
+    }
+
+    /** As {@link #begin}, at a server's start: a master also takes from its replicas what a crash took from the file. */
+    void recover(OtherServers replicas) {
+        toReplicas = server.config.master() == null ? replicas : null;
+        begin();
     }
 
     /** Begins. Event loop. */
@@ -116,14 +127,7 @@ final class AppendOnlyLoad {
                             Locale.ROOT,
                             "DB loaded from append only file: %.3f seconds",
                             (System.nanoTime() - beganNanos) / 1e9));
-            AppendOnlyFile.Found all =
-                    new AppendOnlyFile.Found(lastCommandBytes, files().baseBytes(), files().allBytes());
-            StoredFiles.Point point = foreign ? null : files().point(lastCommandBytes);
-            if (point == null) {
-                end(new Outcome.Loaded(all, null, Buffer.buffer(), database));
-            } else {
-                readRecent(recent -> end(new Outcome.Loaded(all, point, recent, database)));
-            }
+            recoverTail();
             return;
         }
         partBeganNanos = System.nanoTime();
@@ -134,11 +138,72 @@ final class AppendOnlyLoad {
         }
     }
 
+    private void recoverTail() {
+        StoredFiles.Point point = point();
+        if (toReplicas == null || point == null || files().replicas().isEmpty()) {
+            loaded();
+            return;
+        }
+        new TailRecovery(server, toReplicas, point, this::appendTail).ask(files().replicas());
+    }
+
+    /** The tail goes into the file first and is run from there, so the file stays the stream byte for byte. */
+    private void appendTail(byte[] tail) {
+        if (tail.length == 0) {
+            loaded();
+            return;
+        }
+        StoredFiles stored = files();
+        workplace.workers().execute(() -> {
+            try {
+                long from = stored.append(tail);
+                workplace.loop().execute(() -> replayTail(from));
+            } catch (IOException e) {
+                String text = "Can't add to the append-only file what only a replica has: " + ConfigRewriter.reason(e);
+                log(WARNING, text);
+                workplace.loop().execute(() -> end(new Outcome.Failed(text)));
+            }
+        });
+    }
+
+    private void replayTail(long from) {
+        StoredFiles.Part last = files().parts().getLast();
+        new FileReplay(server, dispatcher, workplace, last, from, true, loadedBytes - last.bytes(), outcome -> {
+                    switch (outcome) {
+                        case FileReplay.Outcome.Done ran -> {
+                            database = ran.database();
+                            tailBytes = (int) ran.commandBytes();
+                            lastCommandBytes += tailBytes;
+                            log(WARNING, "Recovered the last " + tailBytes + " bytes of the append-only file from a replica.");
+                            loaded();
+                        }
+                        case FileReplay.Outcome.Failed(String reason) -> end(new Outcome.Failed(reason));
+                    }
+                })
+                .start(database);
+    }
+
+    private StoredFiles.@Nullable Point point() {
+        return foreign ? null : files().point(lastCommandBytes);
+    }
+
+    private void loaded() {
+        AppendOnlyFile.Found all = new AppendOnlyFile.Found(lastCommandBytes, files().baseBytes(), files().allBytes() + tailBytes);
+        StoredFiles.Point point = point();
+        if (point == null) {
+            end(new Outcome.Loaded(all, null, Buffer.buffer(), database));
+        } else {
+            readRecent(recent -> end(new Outcome.Loaded(all, point, recent, database)));
+        }
+    }
+
     /** The file holds the change stream byte for byte, unless it was annotated. */
     private void readRecent(Consumer<Buffer> done) {
         StoredFiles.Part last = files().parts().getLast();
         long commandBytes = lastCommandBytes;
-        long wanted = Math.min(commandBytes, Math.min(RECENT_BYTES_MAX, server.config.getLong("repl-backlog-size")));
+        // A replica's increment begins with a SELECT that is not in the stream.
+        long streamBytes = server.config.master() == null ? commandBytes : Math.max(0, commandBytes - SELECT_BYTES_MAX);
+        long wanted = Math.min(streamBytes, Math.min(RECENT_BYTES_MAX, server.config.getLong("repl-backlog-size")) + tailBytes);
         workplace.workers().execute(() -> {
             Buffer recent = Buffer.buffer();
             try (RandomAccessFile file = new RandomAccessFile(last.file().toFile(), "r")) {
@@ -222,6 +287,6 @@ final class AppendOnlyLoad {
                         case FileReplay.Outcome.Failed(String reason) -> end(new Outcome.Failed(reason));
                     }
                 })
-                .start();
+                .start(0);
     }
 }

@@ -120,7 +120,7 @@ final class Families {
                 new MemoryCommands(scripting, aside).family(),
                 MonitorCommands.FAMILY,
                 new PersistenceCommands(saving, appendOnly, shutdown, scripting).family(),
-                new ReplicationCommands(roles, failover, outbox).family(),
+                new ReplicationCommands(roles, failover, outbox, users).family(),
                 ClusterCommands.FAMILY,
                 ModuleCommands.FAMILY);
     }

@@ -91,7 +91,9 @@ final class FileReplay {
         this.feed = new FileFeed(server, dispatcher);
     }
 
-    void start() {
+    /** Begins with that database selected. */
+    void start(int database) {
+        feed.select(database);
         feed.onResume(this::runLeft);
         workplace.workers().execute(this::read);
     }

@@ -250,7 +250,7 @@ public final class StoreVerticle extends VerticleBase {
                             ready.fail(new DataNotLoadedException(reason));
                     }
                 })
-                .begin();
+                .recover(new ServerConnections(vertx, Objects.requireNonNull(encryption)::ofReplication));
     }
 
     private void loadDump(StoreServer made) {

@@ -1,5 +1,8 @@
 package dev.vedette.replication.backlog;
 
+import io.vertx.core.buffer.Buffer;
+import io.netty.buffer.ByteBuf;
+import io.vertx.core.internal.buffer.BufferInternal;
 import dev.vedette.wire.bus.StreamIdentity;
 import dev.vedette.wire.bus.ToReplication.ChangeBatch;
 import dev.vedette.wire.bus.ToReplication.IdentityChanged;
@@ -7,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Which history the node's data belongs to, how far it has come, and the backlog of it when there is one. */
 public final class History {
+
+    private static final long TAIL_BYTES_MAX = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private StreamIdentity identity = StreamIdentity.fresh(StreamIdentity.NO_REPLID, 0);
     private long offset;
@@ -105,6 +110,25 @@ public final class History {
         to.append(batch.bytes(), batch.length());
         offset = batch.endOffset();
         return joins;
+    }
+
+    /** A copy of the stream beyond that offset; null when it is of another history, gone, or too long for the heap. */
+    public @Nullable Buffer tail(String replid, long from) {
+        if (!replid.equals(identity.replid())) {
+            return null;
+        }
+        if (from >= offset) {
+            return Buffer.buffer();
+        }
+        if (backlog == null || !backlog.covers(from + 1) || offset - from > TAIL_BYTES_MAX) {
+            return null;
+        }
+        Buffer tail = Buffer.buffer((int) (offset - from));
+        for (ByteBuf slice : backlog.slices(from, backlog.end())) {
+            tail.appendBuffer(BufferInternal.buffer(slice));
+            slice.release();
+        }
+        return tail;
     }
 
     /** Another node has the data up to that offset, or had it when it was last heard of. */

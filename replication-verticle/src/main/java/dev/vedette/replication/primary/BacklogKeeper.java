@@ -13,6 +13,9 @@ final class BacklogKeeper {
     private final NodeServices node;
     private final Replicas replicas;
     private final DepartedReplicas departed = new DepartedReplicas();
+    /** Where the stream ended in each of the last seconds in which it grew, oldest first. */
+    private final long[] recentEnds = new long[4];
+
     private ReplicationConfig config;
     private boolean following;
     /** Position to keep because a snapshot that was asked for will be cut there or later; -1 for none. */
@@ -103,6 +106,10 @@ final class BacklogKeeper {
         if (!following && node.history().sharedOffset() >= 0) {
             wanted = Math.min(wanted, node.history().sharedOffset());
         }
+        if (following && node.history().savedOffset() >= 0) {
+            // In a family with append-only files a power cut may take the last two seconds from the master's.
+            wanted = Math.min(wanted, recentEnds[0]);
+        }
         return Math.max(wanted, end - config.backlogMaxBytes());
     }
 
@@ -113,6 +120,11 @@ final class BacklogKeeper {
      * @param mayFree whether nobody is about to need the backlog
      */
     void tick(boolean mayFree) {
+        int last = recentEnds.length - 1;
+        if (recentEnds[last] != node.history().offset()) {
+            System.arraycopy(recentEnds, 1, recentEnds, 0, last);
+            recentEnds[last] = node.history().offset();
+        }
         long ttlMillis = config.backlogTtlSeconds() * 1000L;
         if (ttlMillis == 0) {
             return;

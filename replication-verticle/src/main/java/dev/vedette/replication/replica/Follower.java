@@ -1,5 +1,7 @@
 package dev.vedette.replication.replica;
 
+import dev.vedette.wire.bus.ToStore;
+import dev.vedette.wire.bus.ToReplication.TailWanted;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
@@ -90,6 +92,11 @@ public final class Follower {
             pauses.reset();
             connect();
         }
+    }
+
+    /** The master is starting again, and asks for what its append-only file lacks. */
+    public void giveTail(TailWanted wanted) {
+        node.store().tell(new ToStore.Tail(wanted.clientId(), node.history().tail(wanted.replid(), wanted.offset())));
     }
 
     /** The master asks how far the data is. If the disk is not as far, it is told again once that is. */

@@ -81,6 +81,7 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
     private final IntSupplier selectedByMaster;
     private final Latency latency;
     private final Growth growth;
+    private final RecordedHistory history;
 
     private State state = State.OFF;
     private @Nullable LogThread thread;
@@ -103,7 +104,6 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
     private long cut = LogFiles.NO_CUT;
 
     private long givenOffset;
-    private String placedReplid = "";
 
     /** Is told what made clients wait. */
     @FunctionalInterface
@@ -142,6 +142,7 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
         this.sendChanges = sendChanges;
         this.selectedByMaster = selectedByMaster;
         this.latency = latency;
+        this.history = new RecordedHistory(replication);
         this.growth = new Growth(figures, config, workplace.log());
     }
 
@@ -207,10 +208,6 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
         return running;
     }
 
-    private @Nullable String replid() {
-        return replication.streamKept ? replication.replid() : null;
-    }
-
     // ------------------------------------------------------------------ on and off
 
     /**
@@ -222,7 +219,7 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
         begin();
         leftOff = true;
         long offset = changes.offset();
-        String replid = replid();
+        String replid = history.replid();
         thread().goOn(found.commandBytes(), replid, offset, failure -> {
             if (failure != null) {
                 opened.accept("Can't open the append-only file: " + ConfigRewriter.reason(failure));
@@ -272,6 +269,7 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
     private void begin() {
         figures.enabled = true;
         state = State.WAITING;
+        history.forget();
         if (!changes.isOpen()) {
             changes.open(changes.offset());
         }
@@ -402,6 +400,10 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
         LogThread writing = thread;
         if (writing == null || state == State.OFF) {
             return;
+        }
+        if (history.updateReplid()) {
+            // Before the first write of a new history: under the old name a partial resync would mix the two.
+            recordHistory(writing, startOffset);
         }
         givenOffset = startOffset + length;
         figures.currentBytes += length;
@@ -535,8 +537,7 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
         sendChanges.run();
         changes.forgetSelected();
         givenOffset = changes.offset();
-        String replid = replid();
-        placedReplid = replid == null ? "" : replid;
+        String replid = history.replid();
         cut = ++lastCut;
         thread().next(
                         cut,
@@ -679,16 +680,17 @@ public final class AppendOnlyFile implements ChangeStream.Reader, LogThread.List
         figures.progress.setLate(isLate);
     }
 
-    /** A replica has come, a master has gone: from here on the files are of another history. */
+    /** The history and the replicas also change while nothing is written. */
     private void lookAtHistory(LogThread writing) {
-        String replid = replid();
-        String now = replid == null ? "" : replid;
-        if (!now.equals(placedReplid)) {
-            sendChanges.run();
-            placedReplid = now;
-            long offset = changes.offset();
-            writing.then(files -> files.place(replid, offset), this::logFailure);
+        sendChanges.run();
+        boolean otherHistory = history.updateReplid();
+        if (history.updateReplicas(now()) || otherHistory) {
+            recordHistory(writing, changes.offset());
         }
+    }
+
+    private void recordHistory(LogThread writing, long offset) {
+        writing.place(history.replid(), offset, history.replicas(), this::logFailure);
     }
 
     // ------------------------------------------------------------------ for tests and DEBUG

@@ -1,5 +1,6 @@
 package dev.vedette.store.appendonly;
 
+import java.util.List;
 import static java.lang.System.Logger.Level.INFO;
 
 import dev.vedette.store.appendonly.Manifest.Place;
@@ -37,6 +38,8 @@ final class LogFiles {
 
     /** Where the increment that waits will stand in the replication stream. */
     private @Nullable Place waitingPlace;
+
+    private List<ReplicaAddress> replicas = List.of();
 
     /** Length of what grows, and how much of it are commands. */
     private long bytes;
@@ -129,7 +132,7 @@ final class LogFiles {
     }
 
     private @Nullable Place placeIn(@Nullable String replid, long offset) {
-        return replid == null ? null : new Place(replid, offset - commandBytes, -1);
+        return replid == null ? null : new Place(replid, offset - commandBytes, -1, replicas);
     }
 
     /**
@@ -144,7 +147,7 @@ final class LogFiles {
         look();
         String file = waitsForBase ? waitingName() : incrementName(manifest);
         Disk.Growing fresh = disk.open(file, true);
-        Place at = replid == null ? null : new Place(replid, offset - head.length, -1);
+        Place at = replid == null ? null : new Place(replid, offset - head.length, -1, replicas);
         try {
             fresh.write(ByteBuffer.wrap(head));
             if (!waitsForBase && out != null) {
@@ -282,8 +285,9 @@ final class LogFiles {
         }
     }
 
-    /** The server is in another history now, or in none. */
-    void place(@Nullable String replid, long offset) throws IOException {
+    /** The server is in another history now, or in none, or has other replicas. */
+    void place(@Nullable String replid, long offset, List<ReplicaAddress> attached) throws IOException {
+        replicas = attached;
         Place now = placeIn(replid, offset);
         if (waits) {
             waitingPlace = now;
@@ -303,7 +307,7 @@ final class LogFiles {
         out = null;
         Place at = manifest.increments().getLast().place();
         if (at != null) {
-            persist(manifest.placed(new Place(at.replid(), at.start(), at.start() + commandBytes)));
+            persist(manifest.placed(new Place(at.replid(), at.start(), at.start() + commandBytes, List.of())));
         }
     }
 

@@ -234,6 +234,11 @@ final class LogThread implements Runnable {
         });
     }
 
+    /** See {@link LogFiles#place}; {@code offset} is where the changes given so far end, written or not. */
+    void place(@Nullable String replid, long offset, List<ReplicaAddress> replicas, Consumer<@Nullable IOException> done) {
+        then(open -> open.place(replid, offset - unwrittenBytes, replicas), done);
+    }
+
     /** Asks the disk at once, whatever the policy, and tells how far it has come. */
     void syncNow() {
         give((Runnable) this::sync);

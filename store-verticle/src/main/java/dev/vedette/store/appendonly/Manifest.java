@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>In a server that takes part in replication, an increment's line goes on with {@code replid} and {@code startoffset}: where
- * its first byte stands in the replication stream; and with {@code endoffset} once it was ended in good order. Redis 7 skips
- * such pairs.
+ * its first byte stands in the replication stream; with {@code replicas} while it is written, and with {@code endoffset} once it
+ * was ended in good order. Redis 7 skips such pairs.
  *
  * @param lastBase number of the last base that there ever was
  * @param lastIncrement number of the last increment that there ever was
@@ -44,8 +44,9 @@ record Manifest(@Nullable Part base, List<Part> history, List<Part> increments, 
      * A place in a replication stream.
      *
      * @param end where the file ends, or -1 while it is written and after a crash
+     * @param replicas who may have more of the stream than the file
      */
-    record Place(String replid, long start, long end) {}
+    record Place(String replid, long start, long end, List<ReplicaAddress> replicas) {}
 
     /** A manifest that cannot be understood. */
     static final class DamagedException extends IOException {
@@ -144,6 +145,10 @@ record Manifest(@Nullable Part base, List<Part> history, List<Part> increments, 
                 text.append(" endoffset ").append(place.end());
             }
             text.append(" replid ").append(place.replid());
+            String replicas = ReplicaAddress.join(place.replicas());
+            if (!replicas.isEmpty()) {
+                text.append(" replicas ").append(replicas);
+            }
         }
         text.append('\n');
     }
@@ -236,7 +241,7 @@ record Manifest(@Nullable Part base, List<Part> history, List<Part> increments, 
         return replid == null || start == null
                 ? null
                 : new Place(
-                        replid, number(start), pairs.containsKey("endoffset") ? number(pairs.get("endoffset")) : -1);
+                        replid, number(start), pairs.containsKey("endoffset") ? number(pairs.get("endoffset")) : -1, ReplicaAddress.split(pairs.getOrDefault("replicas", "")));
     }
 
     /** A decimal number, 0 for anything else. */

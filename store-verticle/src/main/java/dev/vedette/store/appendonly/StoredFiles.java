@@ -1,5 +1,7 @@
 package dev.vedette.store.appendonly;
 
+import java.nio.ByteBuffer;
+import java.util.Objects;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -23,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * versions, which moves there. On a thread that may wait for the disk.
  */
 public final class StoredFiles {
-
-    private static final byte[] DUMP = "REDIS".getBytes(StandardCharsets.US_ASCII);
 
     /**
      * One of them.
@@ -124,7 +124,8 @@ public final class StoredFiles {
 
     private static boolean isDump(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return Arrays.equals(in.readNBytes(DUMP.length), DUMP);
+            String magic = ByteText.of(in.readNBytes("VALKEY".length()));
+            return magic.startsWith("REDIS") || magic.equals("VALKEY");
         }
     }
 
@@ -141,6 +142,28 @@ public final class StoredFiles {
     /** Length of the base. */
     public long baseBytes() {
         return parts.stream().filter(Part::isBase).mapToLong(Part::bytes).sum();
+    }
+
+    /** The replicas of a server that crashed; none after an orderly end, when the files had everything. */
+    public List<ReplicaAddress> replicas() {
+        return place == null ? List.of() : place.replicas();
+    }
+
+    /** Adds commands to the last file, all or none, and syncs it; returns its length before. */
+    public long append(byte[] commands) throws IOException {
+        Part last = parts.getLast();
+        Disk disk = new FolderDisk(Objects.requireNonNull(last.file().getParent()));
+        long before = disk.size(last.name());
+        try (Disk.Growing file = disk.open(last.name(), false)) {
+            try {
+                file.write(ByteBuffer.wrap(commands));
+                file.force();
+            } catch (IOException e) {
+                file.truncate(before);
+                throw e;
+            }
+        }
+        return before;
     }
 
     /** Where the data stands in a replication stream, or null when the files do not say. */

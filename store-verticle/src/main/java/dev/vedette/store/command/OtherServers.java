@@ -4,7 +4,7 @@ import dev.vedette.wire.resp.Reply;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Sends commands to other servers, for MIGRATE. */
+/** Sends commands to other servers, for MIGRATE and to recover what replicas have. */
 @FunctionalInterface
 public interface OtherServers {
 

@@ -89,6 +89,11 @@ public final class FileFeed extends CommandFeed {
         forget();
     }
 
+    /** Goes on in the midst of a file, where that database is selected. */
+    public void select(int database) {
+        session().database = database;
+    }
+
     /** The database selected at its end. */
     public int database() {
         return session().database;

@@ -1,5 +1,6 @@
 package dev.vedette.store.role;
 
+import io.vertx.core.buffer.Buffer;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
@@ -85,6 +86,7 @@ public final class ReplicationReports {
                 }
             }
             case ToStore.LostWrites lost -> state.lost(lost);
+            case ToStore.Tail tail -> answerTail(tail);
             case ToStore.CountKeys request -> throw notAReport(request);
             case ToStore.OpenStream request -> throw notAReport(request);
             case ToStore.SnapshotRequest request -> throw notAReport(request);
@@ -160,6 +162,20 @@ public final class ReplicationReports {
             dispatcher.endWait(session, SavedWait.NO_FILE);
         } else if (wait != null) {
             wait.timedOut(session); // the reply is the same: how far it has come
+            dispatcher.endWait(session);
+        }
+    }
+
+    private void answerTail(ToStore.Tail tail) {
+        Session session = server.clients.get(tail.clientId());
+        if (session == null || !(session.waiting instanceof TailWait)) {
+            return;
+        }
+        Buffer bytes = tail.bytes();
+        if (bytes == null) {
+            dispatcher.endWait(session, "ERR the backlog does not hold that history from that offset on");
+        } else {
+            session.replies().bulk(bytes.getBytes());
             dispatcher.endWait(session);
         }
     }

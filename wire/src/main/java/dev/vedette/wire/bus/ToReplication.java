@@ -130,6 +130,9 @@ public sealed interface ToReplication {
             @Nullable String error,
             @Nullable String path) implements ToReplication {}
 
+    /** A restarted master, which is that client, asks for the stream of that history beyond that offset. */
+    record TailWanted(long clientId, String replid, long offset) implements ToReplication {}
+
     /** The replication settings, whole, at start and after each CONFIG SET. */
     record ConfigChanged(ReplicationConfig config) implements ToReplication {}
 

@@ -199,6 +199,13 @@ public sealed interface ToStore {
             long outputBytes)
             implements ToStore {}
 
+    /**
+     * Answers {@link ToReplication.TailWanted}.
+     *
+     * @param bytes empty when this node is not ahead; null when the backlog does not hold them
+     */
+    record Tail(long clientId, @Nullable Buffer bytes) implements ToStore {}
+
     /** A replica's link is closed. */
     record ReplicaGone(long clientId) implements ToStore {}
 

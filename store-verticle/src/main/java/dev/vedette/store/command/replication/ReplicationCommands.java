@@ -1,5 +1,8 @@
 package dev.vedette.store.command.replication;
 
+import dev.vedette.store.role.TailWait;
+import dev.vedette.store.command.AccessControl;
+import dev.vedette.store.session.Args;
 import static dev.vedette.store.command.AclCategory.ADMIN;
 import static dev.vedette.store.command.AclCategory.CONNECTION;
 import static dev.vedette.store.command.AclCategory.DANGEROUS;
@@ -44,9 +47,11 @@ public final class ReplicationCommands {
     private final Roles roles;
     private final Failover failover;
     private final ReplicationOutbox outbox;
+    private final AccessControl access;
 
     /** Commands that change the role and send replicas to the replication verticle. */
-    public ReplicationCommands(Roles roles, Failover failover, ReplicationOutbox outbox) {
+    public ReplicationCommands(Roles roles, Failover failover, ReplicationOutbox outbox, AccessControl access) {
+        this.access = access;
         this.roles = roles;
         this.failover = failover;
         this.outbox = outbox;
@@ -376,6 +381,10 @@ public final class ReplicationCommands {
             call.fail(Errors.SYNTAX);
             return;
         }
+        if (call.argc() == 5 && call.args().is(1, "tail") && call.args().is(3, "from")) {
+            tail(call);
+            return;
+        }
         Session.ReplicaDetails details = call.session().replica;
         for (int i = 1; i < call.argc(); i += 2) {
             if (call.args().is(i, "ack")) {
@@ -393,6 +402,24 @@ public final class ReplicationCommands {
             }
         }
         call.out().ok();
+    }
+
+    /** REPLCONF TAIL replid FROM offset: the stream beyond that offset, for a master that has lost it. */
+    private void tail(Call call) {
+        long offset = call.integerArg(4, 0, Long.MAX_VALUE - 1, "ERR value is out of range, must be positive");
+        if (call.failed()) {
+            return;
+        }
+        // It shows all data that was written lately, as PSYNC does.
+        Command psync = call.server.commands.get("psync");
+        if (psync == null || !access.permits(call.session(), psync, Args.of("PSYNC", "?", "-1"))) {
+            call.fail("NOPERM REPLCONF TAIL needs the permission to run PSYNC");
+        } else if (!call.mayBlock() || !call.server.replication.isReplica()) {
+            call.fail("ERR REPLCONF TAIL is answered by replicas only, outside of transactions");
+        } else {
+            call.waitFor(new TailWait());
+            outbox.tell(new ToReplication.TailWanted(call.session().id(), call.args().text(2), offset));
+        }
     }
 
     private static @Nullable String option(Call call, int i, Session.ReplicaDetails details) {

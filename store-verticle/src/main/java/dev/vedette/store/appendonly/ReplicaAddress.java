@@ -1,0 +1,44 @@
+package dev.vedette.store.appendonly;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Where a replica listens. The manifest lists them as one word: {@code 10.0.0.2:6379,10.0.0.3:6379}. */
+public record ReplicaAddress(String host, int port) {
+
+    private static final Pattern FORM = Pattern.compile("([\\w.:%\\[\\]-]+):([1-9][0-9]{0,4})");
+    private static final int PORT_MAX = 65535;
+    /** Redis refuses manifest lines of 1,024 characters. */
+    private static final int LIST_CHARS_MAX = 512;
+
+    /** As many as fit. Replicas announce what they like, so anything that is not an address is left out. */
+    static String join(List<ReplicaAddress> replicas) {
+        StringJoiner word = new StringJoiner(",");
+        for (ReplicaAddress replica : replicas) {
+            String text = replica.toString();
+            if (FORM.matcher(text).matches() && word.length() + text.length() < LIST_CHARS_MAX) {
+                word.add(text);
+            }
+        }
+        return word.toString();
+    }
+
+    static List<ReplicaAddress> split(String word) {
+        List<ReplicaAddress> replicas = new ArrayList<>();
+        for (String text : word.split(",")) {
+            Matcher parts = FORM.matcher(text);
+            if (parts.matches() && Integer.parseInt(parts.group(2)) <= PORT_MAX) {
+                replicas.add(new ReplicaAddress(parts.group(1), Integer.parseInt(parts.group(2))));
+            }
+        }
+        return List.copyOf(replicas);
+    }
+
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
+}

@@ -1,0 +1,139 @@
+package dev.vedette.store.role;
+
+import dev.vedette.wire.resp.RespEncoder;
+import static java.lang.System.Logger.Level.INFO;
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.vedette.store.appendonly.ReplicaAddress;
+import dev.vedette.store.appendonly.StoredFiles;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.session.Args;
+import dev.vedette.wire.resp.CommandDecoder;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.RespFormatException;
+import dev.vedette.wire.syntax.ByteText;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * After a power cut replicas can be ahead of their master's append-only file. Before the master serves again it asks all of
+ * them for the stream beyond the file's end ({@code REPLCONF TAIL replid FROM offset}), and takes the longest answer. Event loop.
+ */
+public final class TailRecovery {
+
+    /** The start is delayed by this much when a replica is silent. */
+    private static final long TIMEOUT_MILLIS = 2000;
+
+    /** What a replication stream holds besides writes. */
+    private static final Set<String> FRAMING = Set.of("select", "multi", "exec", "ping", "replconf");
+
+    private final ServerState server;
+    private final OtherServers connections;
+    private final StoredFiles.Point end;
+    private final Consumer<byte[]> done;
+    private byte[] longest = {};
+    private int unanswered;
+
+    /**
+     * @param end where the file ends
+     * @param done is given the tail, which is empty when no replica has more
+     */
+    public TailRecovery(ServerState server, OtherServers connections, StoredFiles.Point end, Consumer<byte[]> done) {
+        this.server = server;
+        this.connections = connections;
+        this.end = end;
+        this.done = done;
+    }
+
+    /** Asks these replicas, of which there is at least one, all at once. */
+    public void ask(List<ReplicaAddress> replicas) {
+        unanswered = replicas.size();
+        for (ReplicaAddress replica : replicas) {
+            // PING would be refused by a replica that serves no stale data.
+            ask(replica, words("REPLCONF", "capa", "psync2"), reply -> {
+                List<byte[]> login = login(server.config);
+                if (reply instanceof Reply.Error(String error) && isDenied(error) && !login.isEmpty()) {
+                    ask(replica, login, second -> answered(replica, second));
+                } else {
+                    answered(replica, reply);
+                }
+            });
+        }
+    }
+
+    private void ask(ReplicaAddress replica, List<byte[]> opening, Consumer<Reply> answer) {
+        connections.ask(
+                new OtherServers.Address(replica.host(), replica.port(), TIMEOUT_MILLIS),
+                List.of(opening),
+                List.of(words("REPLCONF", "tail", end.replid(), "from", Long.toString(end.offset()))),
+                replies -> answer.accept(replies.isEmpty() ? new Reply.Error("no answer") : replies.getLast()));
+    }
+
+    private static boolean isDenied(String error) {
+        return error.startsWith("NOAUTH") || error.startsWith("NOPERM");
+    }
+
+    /** As this server would log in as a replica. Where it has only one password, its replicas know that one already. */
+    private static List<byte[]> login(ServerConfig config) {
+        String user = config.getString("masteruser");
+        String password = config.getString("masterauth");
+        if (password.isEmpty() && config.userLines().isEmpty() && config.getString("aclfile").isEmpty()) {
+            password = config.getString("requirepass");
+        }
+        if (password.isEmpty()) {
+            return List.of();
+        }
+        return user.isEmpty() ? words("AUTH", password) : words("AUTH", user, password);
+    }
+
+    private static List<byte[]> words(String... words) {
+        return Stream.of(words).map(ByteText::bytes).toList();
+    }
+
+    private void answered(ReplicaAddress replica, Reply reply) {
+        if (reply instanceof Reply.Bulk(byte[] tail) && isStream(tail)) {
+            server.log.log(INFO, "Replica " + replica + " has " + tail.length + " bytes that the append-only file lacks.");
+            longest = tail.length > longest.length ? tail : longest;
+        } else {
+            server.log.log(
+                    WARNING,
+                    "Can't get from replica " + replica + " what the append-only file may lack: "
+                            + (reply instanceof Reply.Error(String error) ? error : "no replication stream came"));
+        }
+        if (--unanswered == 0) {
+            done.accept(longest);
+        }
+    }
+
+    /** The tail becomes part of the file, which must still load afterwards, and is run without any check of rights. */
+    private boolean isStream(byte[] tail) {
+        CommandDecoder decoder = new CommandDecoder(tail.length);
+        decoder.feed(Buffer.buffer(tail));
+        long decodedBytes = 0;
+        boolean inTransaction = false;
+        try {
+            for (byte[][] words = decoder.next(); words != null; words = decoder.next()) {
+                Command command = words.length == 0 ? null : server.commands.resolve(Args.of(words));
+                if (command == null || !isReplicated(command)) {
+                    return false;
+                }
+                inTransaction = command.name().equals("multi") || inTransaction && !command.name().equals("exec");
+                decodedBytes += RespEncoder.commandBytes(words).length;
+            }
+        } catch (RespFormatException broken) {
+            return false;
+        }
+        return decodedBytes == tail.length && !inTransaction;
+    }
+
+    private static boolean isReplicated(Command command) {
+        return command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE) || FRAMING.contains(command.fullName());
+    }
+}

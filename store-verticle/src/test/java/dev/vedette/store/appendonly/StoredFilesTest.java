@@ -1,0 +1,51 @@
+package dev.vedette.store.appendonly;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredFilesTest {
+
+    @TempDir
+    Path folder;
+
+    private StoredFiles found() throws IOException {
+        return StoredFiles.in(folder.resolve("dir"), "a.aof", folder.resolve("a.aof"), System.getLogger("test"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS0012, true", "VALKEY080, true", "*1, false"})
+    void aPreambleIsKnownByItsMagic(String head, boolean isDump) throws IOException {
+        Files.writeString(folder.resolve("a.aof"), head);
+        assertEquals(isDump, found().parts().getFirst().isDump());
+    }
+
+    @Test
+    void theManifestLoadsWhateverReplicasAnnounce() throws IOException {
+        Path dir = Files.createDirectory(folder.resolve("dir"));
+        Files.createFile(dir.resolve("incr"));
+        for (int seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed);
+            List<ReplicaAddress> announced = new ArrayList<>(List.of(new ReplicaAddress("::1", 6379)));
+            for (int i = random.nextInt(300); i > 0; i--) {
+                String host = "host" + (char) random.nextInt(256) + i;
+                announced.add(new ReplicaAddress(host, random.nextInt(-9, 70_000)));
+            }
+            Manifest.Place place = new Manifest.Place("f".repeat(40), 1, -1, announced);
+            Files.writeString(dir.resolve("a.aof.manifest"), Manifest.EMPTY.withIncrement("incr", place).text());
+            List<ReplicaAddress> read = found().replicas();
+            assertEquals(announced.getFirst(), read.getFirst(), "seed " + seed);
+            assertTrue(announced.containsAll(read), "seed " + seed);
+        }
+    }
+}
