@@ -2,14 +2,16 @@
 // an answer on standard output, "ok NUMBER TEXT" or "failed NUMBER TEXT"; "message master|sentinel TEXT" in between.
 "use strict";
 
+const fs = require("node:fs");
 const readline = require("node:readline");
 const Redis = require("ioredis");
 
-const [name, ports, protocol, patience] = process.argv.slice(2);
+const [name, ports, protocol, patience, authority] = process.argv.slice(2);
 const sentinels = ports.split(",").map((port) => ({ host: "127.0.0.1", port: Number(port) }));
-const common = { protocol: Number(protocol), commandTimeout: Number(patience), connectTimeout: Number(patience) };
+const tls = authority ? { ca: fs.readFileSync(authority) } : undefined;
+const common = { tls, protocol: Number(protocol), commandTimeout: Number(patience), connectTimeout: Number(patience) };
 // Without failoverDetector: with it, a client that is just looking for the master when the switch is announced ends.
-const family = { ...common, sentinels, name };
+const family = { ...common, sentinels, name, sentinelTLS: tls, enableTLSForSentinelMode: Boolean(tls) };
 
 function connected(options) {
   const client = new Redis(options);

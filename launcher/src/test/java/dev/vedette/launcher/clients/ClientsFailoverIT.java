@@ -1,5 +1,8 @@
 package dev.vedette.launcher.clients;
 
+import dev.vedette.wire.testing.Certificates;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,19 +30,21 @@ class ClientsFailoverIT {
 
     private static final int SOME_WRITES = 50;
 
-    /** Connects a library through sentinels at these ports. */
+    /** Connects a library through these sentinels. */
     private interface Connecting {
-        Library to(List<Integer> sentinelPorts) throws Exception;
+        Library to(Sentinels sentinels) throws Exception;
     }
 
-    private static Map<String, Connecting> libraries() {
+    private static Map<String, Connecting> libraries(boolean encrypted) {
         Map<String, Connecting> all = new LinkedHashMap<>();
         all.put("Jedis-pool-RESP2", JedisLibrary::resp2);
         all.put("Jedis-client-RESP3", JedisLibrary::resp3);
         all.put("Lettuce-RESP3", LettuceLibrary::resp3);
         all.put("Lettuce-replicas-RESP2", LettuceLibrary::resp2WithReplicas);
-        all.put("Vert.x-pool", VertxLibrary::pooled);
-        all.put("Vert.x-kept", VertxLibrary::kept);
+        if (!encrypted) {
+        all.put("Vert.x-pool", sentinels -> VertxLibrary.pooled(sentinels.ports()));
+        all.put("Vert.x-kept", sentinels -> VertxLibrary.kept(sentinels.ports()));
+        }
         all.put("ioredis-RESP3", IoredisLibrary::resp3);
         all.put("ioredis-RESP2", IoredisLibrary::resp2);
         return all;
@@ -49,13 +54,13 @@ class ClientsFailoverIT {
     Path home;
 
     private final List<WritingLibrary> writing = new ArrayList<>();
+    @SuppressWarnings("NullAway.Init")
     private GuardedFamily family;
 
-    @BeforeEach
-    void start() throws Exception {
-        family = GuardedFamily.start(home);
-        for (Map.Entry<String, Connecting> each : libraries().entrySet()) {
-            writing.add(new WritingLibrary(each.getKey(), each.getValue().to(family.sentinelPorts())));
+    private void start(boolean encrypted) throws Exception {
+        family = GuardedFamily.start(home, encrypted ? Certificates.in(home.resolve("certificates")).issue("node") : null);
+        for (Map.Entry<String, Connecting> each : libraries(encrypted).entrySet()) {
+            writing.add(new WritingLibrary(each.getKey(), each.getValue().to(family.sentinels())));
         }
     }
 
@@ -65,8 +70,10 @@ class ClientsFailoverIT {
         family.close();
     }
 
-    @Test
-    void theMasterIsKilled() throws Exception {
+    @ParameterizedTest(name = "TLS: {0}")
+    @ValueSource(booleans = {false, true})
+    void theMasterIsKilled(boolean encrypted) throws Exception {
+        start(encrypted);
         startWriting();
         family.first().signal("KILL");
         Node master = family.awaitNewMaster();
@@ -77,6 +84,7 @@ class ClientsFailoverIT {
 
     @Test
     void theMasterHandsOver() throws Exception {
+        start(false);
         startWriting();
         family.handOver();
         Node master = family.awaitNewMaster();
@@ -87,7 +95,7 @@ class ClientsFailoverIT {
     private void startWriting() throws Exception {
         for (WritingLibrary each : writing) {
             each.start();
-            assertEquals(Integer.toString(family.first().port()), each.library().masterFieldAtSentinel("port"));
+            assertEquals(Integer.toString(family.announcedPort(family.first())), each.library().masterFieldAtSentinel("port"));
         }
         ofEach(each -> each.awaitMore(SOME_WRITES));
         for (WritingLibrary each : writing) {
@@ -97,7 +105,7 @@ class ClientsFailoverIT {
 
     /** Every library writes to the new master, hears it, and was told by a sentinel; then the writing ends. */
     private void seeWritesGoOn(Node master) throws Exception {
-        String told = GuardedFamily.MASTER + " 127.0.0.1 " + family.first().port() + " 127.0.0.1 " + master.port();
+        String told = GuardedFamily.MASTER + " 127.0.0.1 " + family.announcedPort(family.first()) + " 127.0.0.1 " + family.announcedPort(master);
         ofEach(each -> {
             each.awaitMore(SOME_WRITES);
             hears(master, each, "after");

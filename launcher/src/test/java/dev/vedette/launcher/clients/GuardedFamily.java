@@ -1,5 +1,8 @@
 package dev.vedette.launcher.clients;
 
+import java.util.HashMap;
+import org.jspecify.annotations.Nullable;
+import dev.vedette.wire.testing.Certificates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.launcher.Ask;
@@ -27,13 +30,17 @@ final class GuardedFamily implements AutoCloseable {
     private final List<Node> servers = new ArrayList<>();
     private final List<Node> sentinels = new ArrayList<>();
 
-    private GuardedFamily(Path home) {
+    private final Map<Node, Integer> tlsPorts = new HashMap<>();
+    private final @Nullable Certificates certificates;
+
+    private GuardedFamily(Path home, @Nullable Certificates certificates) {
+        this.certificates = certificates;
         this.home = home;
     }
 
-    /** Starts the family in {@code home}. */
-    static GuardedFamily start(Path home) throws IOException {
-        GuardedFamily family = new GuardedFamily(home);
+    /** Starts the family in {@code home}; with certificates it speaks TLS to all but the test itself. */
+    static GuardedFamily start(Path home, @Nullable Certificates certificates) throws IOException {
+        GuardedFamily family = new GuardedFamily(home, certificates);
         try {
             family.startAll();
         } catch (IOException | RuntimeException | AssertionError failure) {
@@ -47,7 +54,7 @@ final class GuardedFamily implements AutoCloseable {
         for (int i = 0; i < 3; i++) {
             List<String> lines = new ArrayList<>(List.of("save \"\"", "repl-diskless-sync-delay 0"));
             if (i > 0) {
-                lines.add("replicaof 127.0.0.1 " + servers.getFirst().port());
+                lines.add("replicaof 127.0.0.1 " + announcedPort(first()));
             }
             servers.add(started(Node.Kind.SERVER, "server" + i, lines));
         }
@@ -59,7 +66,7 @@ final class GuardedFamily implements AutoCloseable {
                     "sentinel" + i,
                     List.of(
                             "sentinel monitor " + MASTER + " 127.0.0.1 "
-                                    + servers.getFirst().port() + " 2",
+                                    + announcedPort(first()) + " 2",
                             "sentinel down-after-milliseconds " + MASTER + " " + DOWN_AFTER_MILLIS,
                             "sentinel failover-timeout " + MASTER + " 20000")));
         }
@@ -76,7 +83,13 @@ final class GuardedFamily implements AutoCloseable {
 
     private Node started(Node.Kind kind, String name, List<String> lines) throws IOException {
         Node node = new Node(Maker.VEDETTE, kind, home.resolve(name), Ports.reserve());
-        node.configure(lines);
+        List<String> all = new ArrayList<>(lines);
+        if (certificates != null) {
+            tlsPorts.put(node, Ports.reserve());
+            all.addAll(certificates.directives("node"));
+            all.addAll(List.of("tls-port " + announcedPort(node), "tls-replication yes", "tls-auth-clients optional"));
+        }
+        node.configure(all);
         node.start();
         return node;
     }
@@ -86,8 +99,13 @@ final class GuardedFamily implements AutoCloseable {
         return servers.getFirst();
     }
 
-    List<Integer> sentinelPorts() {
-        return sentinels.stream().map(Node::port).toList();
+    /** The port that clients and the other nodes use. */
+    int announcedPort(Node node) {
+        return tlsPorts.getOrDefault(node, node.port());
+    }
+
+    Sentinels sentinels() {
+        return new Sentinels(sentinels.stream().map(this::announcedPort).toList(), certificates);
     }
 
     /** Orders a failover, as an operator does. */
@@ -100,9 +118,9 @@ final class GuardedFamily implements AutoCloseable {
         Set<Integer> named = Eventually.match(
                 "all sentinels name the same new master",
                 this::named,
-                ports -> ports.size() == 1 && !ports.contains(first().port()));
+                ports -> ports.size() == 1 && !ports.contains(announcedPort(first())));
         Node master = servers.stream()
-                .filter(server -> named.contains(server.port()))
+                .filter(server -> named.contains(announcedPort(server)))
                 .findFirst()
                 .orElseThrow();
         master.awaitInfo("replication", "role", "master");

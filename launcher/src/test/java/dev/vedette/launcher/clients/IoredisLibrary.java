@@ -1,5 +1,6 @@
 package dev.vedette.launcher.clients;
 
+import dev.vedette.wire.testing.Certificates;
 import dev.vedette.launcher.RunningProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -36,16 +37,17 @@ final class IoredisLibrary implements Library {
     private final Map<Long, CompletableFuture<String>> awaited = new ConcurrentHashMap<>();
     private final Map<String, Consumer<String>> listeners = new ConcurrentHashMap<>();
 
-    private IoredisLibrary(List<Integer> sentinelPorts, int protocol) throws Exception {
+    private IoredisLibrary(Sentinels through, int protocol) throws Exception {
         Path program = installed().resolve("client.js").toAbsolutePath();
-        String ports = sentinelPorts.stream().map(String::valueOf).collect(Collectors.joining(","));
+        String ports = through.ports().stream().map(String::valueOf).collect(Collectors.joining(","));
+        Certificates certificates = through.certificates();
         process = new ProcessBuilder(
                         RunningProgram.installed("node").toString(),
                         program.toString(),
                         GuardedFamily.MASTER,
                         ports,
                         Integer.toString(protocol),
-                        Integer.toString(PATIENCE_MILLIS))
+                        Integer.toString(PATIENCE_MILLIS), certificates == null ? "" : certificates.authority().toString())
                 .redirectError(INSTALLED.resolve("stderr-" + protocol).toFile())
                 .start();
         orders = process.outputWriter(StandardCharsets.UTF_8);
@@ -54,12 +56,12 @@ final class IoredisLibrary implements Library {
         reader.start();
     }
 
-    static Library resp3(List<Integer> sentinelPorts) throws Exception {
-        return new IoredisLibrary(sentinelPorts, 3);
+    static Library resp3(Sentinels through) throws Exception {
+        return new IoredisLibrary(through, 3);
     }
 
-    static Library resp2(List<Integer> sentinelPorts) throws Exception {
-        return new IoredisLibrary(sentinelPorts, 2);
+    static Library resp2(Sentinels through) throws Exception {
+        return new IoredisLibrary(through, 2);
     }
 
     /** The folder with the script and the packages of package-lock.json, which npm brings when they are not there. */

@@ -1,5 +1,8 @@
 package dev.vedette.launcher.clients;
 
+import redis.clients.jedis.SslOptions;
+import redis.clients.jedis.SslVerifyMode;
+import dev.vedette.wire.testing.Certificates;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,22 +28,25 @@ abstract class JedisLibrary implements Library {
     final Set<HostAndPort> sentinels;
     private volatile boolean closed;
 
-    private JedisLibrary(List<Integer> sentinelPorts, RedisProtocol protocol) {
-        config = DefaultJedisClientConfig.builder()
+    private JedisLibrary(Sentinels through, RedisProtocol protocol) {
+        DefaultJedisClientConfig.Builder options = DefaultJedisClientConfig.builder()
                 .protocol(protocol)
-                .timeoutMillis(PATIENCE_MILLIS)
-                .build();
-        sentinels = sentinelPorts.stream()
+                .timeoutMillis(PATIENCE_MILLIS);
+        if (through.certificates() != null) {
+            options.sslOptions(SslOptions.builder().sslVerifyMode(SslVerifyMode.INSECURE).build());
+        }
+        config = options.build();
+        sentinels = through.ports().stream()
                 .map(port -> new HostAndPort("127.0.0.1", port))
                 .collect(Collectors.toSet());
     }
 
-    static Library resp2(List<Integer> sentinelPorts) {
-        return new Pooled(sentinelPorts);
+    static Library resp2(Sentinels through) {
+        return new Pooled(through);
     }
 
-    static Library resp3(List<Integer> sentinelPorts) {
-        return new Unified(sentinelPorts);
+    static Library resp3(Sentinels through) {
+        return new Unified(through);
     }
 
     /** Subscribes at the master of the moment; returns when the subscription has ended. */
@@ -110,8 +116,8 @@ abstract class JedisLibrary implements Library {
 
         private final JedisSentinelPool pool;
 
-        Pooled(List<Integer> sentinelPorts) {
-            super(sentinelPorts, RedisProtocol.RESP2);
+        Pooled(Sentinels through) {
+            super(through, RedisProtocol.RESP2);
             pool = new JedisSentinelPool(GuardedFamily.MASTER, sentinels, config, config);
         }
 
@@ -140,8 +146,8 @@ abstract class JedisLibrary implements Library {
 
         private final RedisSentinelClient client;
 
-        Unified(List<Integer> sentinelPorts) {
-            super(sentinelPorts, RedisProtocol.RESP3);
+        Unified(Sentinels through) {
+            super(through, RedisProtocol.RESP3);
             client = RedisSentinelClient.builder()
                     .masterName(GuardedFamily.MASTER)
                     .sentinels(sentinels)

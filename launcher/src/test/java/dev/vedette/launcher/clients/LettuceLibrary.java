@@ -1,5 +1,7 @@
 package dev.vedette.launcher.clients;
 
+import io.lettuce.core.SslOptions;
+import dev.vedette.wire.testing.Certificates;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
@@ -22,28 +24,33 @@ final class LettuceLibrary implements Library {
     private final RedisURI sentinel;
     private final StatefulRedisConnection<String, String> connection;
 
-    private LettuceLibrary(List<Integer> sentinelPorts, ProtocolVersion version, boolean withReplicas) {
+    private LettuceLibrary(Sentinels through, ProtocolVersion version, boolean withReplicas) {
         Duration patience = Duration.ofMillis(PATIENCE_MILLIS);
         RedisURI.Builder uri =
                 RedisURI.builder().withSentinelMasterId(GuardedFamily.MASTER).withTimeout(patience);
-        sentinelPorts.forEach(port -> uri.withSentinel("127.0.0.1", port));
-        family = uri.build();
+        through.ports().forEach(port -> uri.withSentinel("127.0.0.1", port));
+        Certificates certificates = through.certificates();
+        family = uri.withSsl(certificates != null).build();
         sentinel = RedisURI.builder()
-                .withHost("127.0.0.1")
-                .withPort(sentinelPorts.getLast())
+                .withSsl(certificates != null).withHost("127.0.0.1")
+                .withPort(through.ports().getLast())
                 .withTimeout(patience)
                 .build();
         client = RedisClient.create();
-        client.setOptions(ClientOptions.builder().protocolVersion(version).build());
+        ClientOptions.Builder options = ClientOptions.builder().protocolVersion(version);
+        if (certificates != null) {
+            options.sslOptions(SslOptions.builder().trustManager(certificates.authority().toFile()).build());
+        }
+        client.setOptions(options.build());
         connection = withReplicas ? MasterReplica.connect(client, StringCodec.UTF8, family) : client.connect(family);
     }
 
-    static Library resp3(List<Integer> sentinelPorts) {
-        return new LettuceLibrary(sentinelPorts, ProtocolVersion.RESP3, false);
+    static Library resp3(Sentinels through) {
+        return new LettuceLibrary(through, ProtocolVersion.RESP3, false);
     }
 
-    static Library resp2WithReplicas(List<Integer> sentinelPorts) {
-        return new LettuceLibrary(sentinelPorts, ProtocolVersion.RESP2, true);
+    static Library resp2WithReplicas(Sentinels through) {
+        return new LettuceLibrary(through, ProtocolVersion.RESP2, true);
     }
 
     @Override
