@@ -2,7 +2,7 @@
 # the formatter must be able to parse Java 25.
 MVN = JAVA_HOME="$$(scripts/jdk25.sh)" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC $$MAVEN_OPTS" mvn -B -ntp
 
-.PHONY: build packages image test-packages test-kubernetes test test-hosts try-alerts sim demo clean bench bench-aof bench-quick \
+.PHONY: build packages image test-packages test-kubernetes test test-hosts try-alerts sim demo clean bench bench-aof bench-tls bench-quick \
 	bench-throughput bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-limits \
 	bench-proportion bench-first-calls format
@@ -63,6 +63,9 @@ bench-memory: ## Resident memory for the same data, against redis-server; 10 min
 
 bench-aof: bench/target/bench.jar ## What the append-only file costs, and how soon it is loaded, against redis-server; 15 minutes. ARGS="--only always".
 	bench/aof.py $(ARGS)
+
+bench-tls: ## SET and GET over TLS, against redis-server with TLS; 4 minutes.
+	bench/tls.py
 
 bench-rdb: ## Saving and loading 5,000,000 keys, against redis-server; 5 minutes.
 	bench/rdb.py

@@ -25,6 +25,7 @@ TITLES = {
     "throughput": "Throughput and CPU",
     "memory": "Resident memory",
     "aof": "The append-only file",
+    "tls": "Throughput with TLS",
     "latency": "Latency at half of the maximum rate",
     "start": "Start-up and idleness",
     "rdb": "Saving and loading",

@@ -26,6 +26,7 @@ class Server:
     def __init__(self, name, program, options=(), config_text=""):
         self.name = name
         self.port = free_port()
+        self.load_options = ["-p", str(self.port)]  # how redis-benchmark reaches it
         self.loop = None
         self.directory = tempfile.mkdtemp(prefix="bench-")
         self.log = open(os.path.join(self.directory, "out"), "wb")

@@ -35,7 +35,7 @@ def run(server, test, pipeline, size, count, clients=CLIENTS, keys=KEYS):
     """Requests per second, and CPU seconds of the server per million requests."""
     before = server.cpu_seconds()
     output = subprocess.run(
-        ["redis-benchmark", "-p", str(server.port), "-t", test, "-P", str(pipeline), "-n", str(count), "-r", str(keys),
+        ["redis-benchmark", *server.load_options, "-t", test, "-P", str(pipeline), "-n", str(count), "-r", str(keys),
          "-c", str(clients), "-d", str(size), "--csv"],
         capture_output=True, text=True, timeout=600, check=True).stdout
     cpu = server.cpu_seconds() - before

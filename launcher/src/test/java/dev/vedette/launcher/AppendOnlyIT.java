@@ -1,7 +1,5 @@
 package dev.vedette.launcher;
 
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,8 +11,10 @@ import dev.vedette.launcher.nodes.Talk;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.testing.Eventually;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -181,7 +181,10 @@ class AppendOnlyIT {
             for (Node replica : List.of(behind, ahead)) {
                 replica.follow(master);
                 replica.awaitSynced(master);
-                Eventually.match("the file names the replica", () -> manifest(master), text -> text.contains(":" + replica.port()));
+                Eventually.match(
+                        "the file names the replica",
+                        () -> manifest(master),
+                        text -> text.contains(":" + replica.port()));
             }
             Path increment = master.file("appendonlydir/appendonly.aof.1.incr.aof");
             long kept;

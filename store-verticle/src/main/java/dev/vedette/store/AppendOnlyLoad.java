@@ -1,15 +1,15 @@
 package dev.vedette.store;
 
-import dev.vedette.store.role.TailRecovery;
-import dev.vedette.store.command.OtherServers;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.appendonly.StoredFiles;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.store.role.TailRecovery;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.Workplace;
 import io.vertx.core.buffer.Buffer;
@@ -174,7 +174,10 @@ final class AppendOnlyLoad {
                             database = ran.database();
                             tailBytes = (int) ran.commandBytes();
                             lastCommandBytes += tailBytes;
-                            log(WARNING, "Recovered the last " + tailBytes + " bytes of the append-only file from a replica.");
+                            log(
+                                    WARNING,
+                                    "Recovered the last " + tailBytes
+                                            + " bytes of the append-only file from a replica.");
                             loaded();
                         }
                         case FileReplay.Outcome.Failed(String reason) -> end(new Outcome.Failed(reason));
@@ -188,7 +191,8 @@ final class AppendOnlyLoad {
     }
 
     private void loaded() {
-        AppendOnlyFile.Found all = new AppendOnlyFile.Found(lastCommandBytes, files().baseBytes(), files().allBytes() + tailBytes);
+        AppendOnlyFile.Found all =
+                new AppendOnlyFile.Found(lastCommandBytes, files().baseBytes(), files().allBytes() + tailBytes);
         StoredFiles.Point point = point();
         if (point == null) {
             end(new Outcome.Loaded(all, null, Buffer.buffer(), database));
@@ -203,7 +207,8 @@ final class AppendOnlyLoad {
         long commandBytes = lastCommandBytes;
         // A replica's increment begins with a SELECT that is not in the stream.
         long streamBytes = server.config.master() == null ? commandBytes : Math.max(0, commandBytes - SELECT_BYTES_MAX);
-        long wanted = Math.min(streamBytes, Math.min(RECENT_BYTES_MAX, server.config.getLong("repl-backlog-size")) + tailBytes);
+        long wanted = Math.min(
+                streamBytes, Math.min(RECENT_BYTES_MAX, server.config.getLong("repl-backlog-size")) + tailBytes);
         workplace.workers().execute(() -> {
             Buffer recent = Buffer.buffer();
             try (RandomAccessFile file = new RandomAccessFile(last.file().toFile(), "r")) {

@@ -1,14 +1,12 @@
 package dev.vedette.launcher.clients;
 
-import dev.vedette.wire.testing.Certificates;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.Ask;
 import dev.vedette.launcher.nodes.Node;
+import dev.vedette.wire.testing.Certificates;
 import dev.vedette.wire.testing.Eventually;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,10 +17,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** All libraries at once write through a failover of one family, and go on by themselves. */
 @Isolated("some seconds without an answer count as a failure here")
@@ -42,8 +41,8 @@ class ClientsFailoverIT {
         all.put("Lettuce-RESP3", LettuceLibrary::resp3);
         all.put("Lettuce-replicas-RESP2", LettuceLibrary::resp2WithReplicas);
         if (!encrypted) {
-        all.put("Vert.x-pool", sentinels -> VertxLibrary.pooled(sentinels.ports()));
-        all.put("Vert.x-kept", sentinels -> VertxLibrary.kept(sentinels.ports()));
+            all.put("Vert.x-pool", sentinels -> VertxLibrary.pooled(sentinels.ports()));
+            all.put("Vert.x-kept", sentinels -> VertxLibrary.kept(sentinels.ports()));
         }
         all.put("ioredis-RESP3", IoredisLibrary::resp3);
         all.put("ioredis-RESP2", IoredisLibrary::resp2);
@@ -54,11 +53,13 @@ class ClientsFailoverIT {
     Path home;
 
     private final List<WritingLibrary> writing = new ArrayList<>();
+
     @SuppressWarnings("NullAway.Init")
     private GuardedFamily family;
 
     private void start(boolean encrypted) throws Exception {
-        family = GuardedFamily.start(home, encrypted ? Certificates.in(home.resolve("certificates")).issue("node") : null);
+        family = GuardedFamily.start(
+                home, encrypted ? Certificates.in(home.resolve("certificates")).issue("node") : null);
         for (Map.Entry<String, Connecting> each : libraries(encrypted).entrySet()) {
             writing.add(new WritingLibrary(each.getKey(), each.getValue().to(family.sentinels())));
         }
@@ -95,7 +96,9 @@ class ClientsFailoverIT {
     private void startWriting() throws Exception {
         for (WritingLibrary each : writing) {
             each.start();
-            assertEquals(Integer.toString(family.announcedPort(family.first())), each.library().masterFieldAtSentinel("port"));
+            assertEquals(
+                    Integer.toString(family.announcedPort(family.first())),
+                    each.library().masterFieldAtSentinel("port"));
         }
         ofEach(each -> each.awaitMore(SOME_WRITES));
         for (WritingLibrary each : writing) {
@@ -105,7 +108,8 @@ class ClientsFailoverIT {
 
     /** Every library writes to the new master, hears it, and was told by a sentinel; then the writing ends. */
     private void seeWritesGoOn(Node master) throws Exception {
-        String told = GuardedFamily.MASTER + " 127.0.0.1 " + family.announcedPort(family.first()) + " 127.0.0.1 " + family.announcedPort(master);
+        String told = GuardedFamily.MASTER + " 127.0.0.1 " + family.announcedPort(family.first()) + " 127.0.0.1 "
+                + family.announcedPort(master);
         ofEach(each -> {
             each.awaitMore(SOME_WRITES);
             hears(master, each, "after");

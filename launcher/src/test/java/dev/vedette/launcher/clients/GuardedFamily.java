@@ -1,22 +1,22 @@
 package dev.vedette.launcher.clients;
 
-import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
-import dev.vedette.wire.testing.Certificates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.launcher.Ask;
 import dev.vedette.launcher.nodes.Maker;
 import dev.vedette.launcher.nodes.Node;
+import dev.vedette.wire.testing.Certificates;
 import dev.vedette.wire.testing.Eventually;
 import dev.vedette.wire.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A master, two replicas and three sentinels of ours, each a process, that have found one another. */
 final class GuardedFamily implements AutoCloseable {
@@ -65,8 +65,7 @@ final class GuardedFamily implements AutoCloseable {
                     Node.Kind.SENTINEL,
                     "sentinel" + i,
                     List.of(
-                            "sentinel monitor " + MASTER + " 127.0.0.1 "
-                                    + announcedPort(first()) + " 2",
+                            "sentinel monitor " + MASTER + " 127.0.0.1 " + announcedPort(first()) + " 2",
                             "sentinel down-after-milliseconds " + MASTER + " " + DOWN_AFTER_MILLIS,
                             "sentinel failover-timeout " + MASTER + " 20000")));
         }

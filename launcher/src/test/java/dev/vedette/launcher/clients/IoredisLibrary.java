@@ -1,7 +1,7 @@
 package dev.vedette.launcher.clients;
 
-import dev.vedette.wire.testing.Certificates;
 import dev.vedette.launcher.RunningProgram;
+import dev.vedette.wire.testing.Certificates;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -47,7 +47,8 @@ final class IoredisLibrary implements Library {
                         GuardedFamily.MASTER,
                         ports,
                         Integer.toString(protocol),
-                        Integer.toString(PATIENCE_MILLIS), certificates == null ? "" : certificates.authority().toString())
+                        Integer.toString(PATIENCE_MILLIS),
+                        certificates == null ? "" : certificates.authority().toString())
                 .redirectError(INSTALLED.resolve("stderr-" + protocol).toFile())
                 .start();
         orders = process.outputWriter(StandardCharsets.UTF_8);

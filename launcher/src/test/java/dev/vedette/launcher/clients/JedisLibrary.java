@@ -1,9 +1,5 @@
 package dev.vedette.launcher.clients;
 
-import redis.clients.jedis.SslOptions;
-import redis.clients.jedis.SslVerifyMode;
-import dev.vedette.wire.testing.Certificates;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -17,6 +13,8 @@ import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.RedisSentinelClient;
+import redis.clients.jedis.SslOptions;
+import redis.clients.jedis.SslVerifyMode;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Jedis: the pool of old in RESP 2, the client of today in RESP 3. A subscription is the application's to renew. */
@@ -29,11 +27,11 @@ abstract class JedisLibrary implements Library {
     private volatile boolean closed;
 
     private JedisLibrary(Sentinels through, RedisProtocol protocol) {
-        DefaultJedisClientConfig.Builder options = DefaultJedisClientConfig.builder()
-                .protocol(protocol)
-                .timeoutMillis(PATIENCE_MILLIS);
+        DefaultJedisClientConfig.Builder options =
+                DefaultJedisClientConfig.builder().protocol(protocol).timeoutMillis(PATIENCE_MILLIS);
         if (through.certificates() != null) {
-            options.sslOptions(SslOptions.builder().sslVerifyMode(SslVerifyMode.INSECURE).build());
+            options.sslOptions(
+                    SslOptions.builder().sslVerifyMode(SslVerifyMode.INSECURE).build());
         }
         config = options.build();
         sentinels = through.ports().stream()

@@ -1,10 +1,10 @@
 package dev.vedette.launcher.clients;
 
-import io.lettuce.core.SslOptions;
 import dev.vedette.wire.testing.Certificates;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.SslOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
@@ -13,7 +13,6 @@ import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.sentinel.api.StatefulRedisSentinelConnection;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** Lettuce: one connection to the master that the sentinels name, or one that knows the replicas, too. */
@@ -32,14 +31,17 @@ final class LettuceLibrary implements Library {
         Certificates certificates = through.certificates();
         family = uri.withSsl(certificates != null).build();
         sentinel = RedisURI.builder()
-                .withSsl(certificates != null).withHost("127.0.0.1")
+                .withSsl(certificates != null)
+                .withHost("127.0.0.1")
                 .withPort(through.ports().getLast())
                 .withTimeout(patience)
                 .build();
         client = RedisClient.create();
         ClientOptions.Builder options = ClientOptions.builder().protocolVersion(version);
         if (certificates != null) {
-            options.sslOptions(SslOptions.builder().trustManager(certificates.authority().toFile()).build());
+            options.sslOptions(SslOptions.builder()
+                    .trustManager(certificates.authority().toFile())
+                    .build());
         }
         client.setOptions(options.build());
         connection = withReplicas ? MasterReplica.connect(client, StringCodec.UTF8, family) : client.connect(family);

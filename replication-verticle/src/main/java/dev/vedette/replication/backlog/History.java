@@ -1,17 +1,18 @@
 package dev.vedette.replication.backlog;
 
-import io.vertx.core.buffer.Buffer;
-import io.netty.buffer.ByteBuf;
-import io.vertx.core.internal.buffer.BufferInternal;
 import dev.vedette.wire.bus.StreamIdentity;
 import dev.vedette.wire.bus.ToReplication.ChangeBatch;
 import dev.vedette.wire.bus.ToReplication.IdentityChanged;
+import io.netty.buffer.ByteBuf;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.buffer.BufferInternal;
 import org.jspecify.annotations.Nullable;
 
 /** Which history the node's data belongs to, how far it has come, and the backlog of it when there is one. */
 public final class History {
 
-    private static final long TAIL_BYTES_MAX = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
+    private static final long TAIL_BYTES_MAX =
+            Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private StreamIdentity identity = StreamIdentity.fresh(StreamIdentity.NO_REPLID, 0);
     private long offset;

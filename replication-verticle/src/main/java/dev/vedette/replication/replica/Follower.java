@@ -1,7 +1,5 @@
 package dev.vedette.replication.replica;
 
-import dev.vedette.wire.bus.ToStore;
-import dev.vedette.wire.bus.ToReplication.TailWanted;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
@@ -9,6 +7,8 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.bus.ToReplication.Follow;
+import dev.vedette.wire.bus.ToReplication.TailWanted;
+import dev.vedette.wire.bus.ToStore;
 import dev.vedette.wire.bus.ToStore.LinkState;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

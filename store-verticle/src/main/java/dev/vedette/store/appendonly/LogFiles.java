@@ -1,6 +1,5 @@
 package dev.vedette.store.appendonly;
 
-import java.util.List;
 import static java.lang.System.Logger.Level.INFO;
 
 import dev.vedette.store.appendonly.Manifest.Place;
@@ -8,6 +7,7 @@ import dev.vedette.wire.syntax.ByteText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -235,7 +235,8 @@ final class LogThread implements Runnable {
     }
 
     /** See {@link LogFiles#place}; {@code offset} is where the changes given so far end, written or not. */
-    void place(@Nullable String replid, long offset, List<ReplicaAddress> replicas, Consumer<@Nullable IOException> done) {
+    void place(
+            @Nullable String replid, long offset, List<ReplicaAddress> replicas, Consumer<@Nullable IOException> done) {
         then(open -> open.place(replid, offset - unwrittenBytes, replicas), done);
     }
 

@@ -241,7 +241,10 @@ record Manifest(@Nullable Part base, List<Part> history, List<Part> increments, 
         return replid == null || start == null
                 ? null
                 : new Place(
-                        replid, number(start), pairs.containsKey("endoffset") ? number(pairs.get("endoffset")) : -1, ReplicaAddress.split(pairs.getOrDefault("replicas", "")));
+                        replid,
+                        number(start),
+                        pairs.containsKey("endoffset") ? number(pairs.get("endoffset")) : -1,
+                        ReplicaAddress.split(pairs.getOrDefault("replicas", "")));
     }
 
     /** A decimal number, 0 for anything else. */

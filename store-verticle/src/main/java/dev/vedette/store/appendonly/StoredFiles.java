@@ -1,7 +1,5 @@
 package dev.vedette.store.appendonly;
 
-import java.nio.ByteBuffer;
-import java.util.Objects;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -10,14 +8,14 @@ import dev.vedette.wire.syntax.BytePath;
 import dev.vedette.wire.syntax.ByteText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.vedette.store.role;
 
-import io.vertx.core.buffer.Buffer;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
@@ -10,6 +9,7 @@ import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.wire.bus.ToReplication;
 import dev.vedette.wire.bus.ToStore;
+import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.vedette.store.role;
 
-import dev.vedette.wire.resp.RespEncoder;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -14,6 +13,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.session.Args;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
 import dev.vedette.wire.syntax.ByteText;
 import io.vertx.core.buffer.Buffer;
@@ -84,7 +84,9 @@ public final class TailRecovery {
     private static List<byte[]> login(ServerConfig config) {
         String user = config.getString("masteruser");
         String password = config.getString("masterauth");
-        if (password.isEmpty() && config.userLines().isEmpty() && config.getString("aclfile").isEmpty()) {
+        if (password.isEmpty()
+                && config.userLines().isEmpty()
+                && config.getString("aclfile").isEmpty()) {
             password = config.getString("requirepass");
         }
         if (password.isEmpty()) {
@@ -99,7 +101,8 @@ public final class TailRecovery {
 
     private void answered(ReplicaAddress replica, Reply reply) {
         if (reply instanceof Reply.Bulk(byte[] tail) && isStream(tail)) {
-            server.log.log(INFO, "Replica " + replica + " has " + tail.length + " bytes that the append-only file lacks.");
+            server.log.log(
+                    INFO, "Replica " + replica + " has " + tail.length + " bytes that the append-only file lacks.");
             longest = tail.length > longest.length ? tail : longest;
         } else {
             server.log.log(
@@ -124,7 +127,8 @@ public final class TailRecovery {
                 if (command == null || !isReplicated(command)) {
                     return false;
                 }
-                inTransaction = command.name().equals("multi") || inTransaction && !command.name().equals("exec");
+                inTransaction = command.name().equals("multi")
+                        || inTransaction && !command.name().equals("exec");
                 decodedBytes += RespEncoder.commandBytes(words).length;
             }
         } catch (RespFormatException broken) {
@@ -134,6 +138,8 @@ public final class TailRecovery {
     }
 
     private static boolean isReplicated(Command command) {
-        return command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE) || FRAMING.contains(command.fullName());
+        return command.has(CommandFlag.WRITE)
+                || command.has(CommandFlag.MAY_REPLICATE)
+                || FRAMING.contains(command.fullName());
     }
 }

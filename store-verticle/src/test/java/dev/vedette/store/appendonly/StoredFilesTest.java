@@ -42,7 +42,9 @@ class StoredFilesTest {
                 announced.add(new ReplicaAddress(host, random.nextInt(-9, 70_000)));
             }
             Manifest.Place place = new Manifest.Place("f".repeat(40), 1, -1, announced);
-            Files.writeString(dir.resolve("a.aof.manifest"), Manifest.EMPTY.withIncrement("incr", place).text());
+            Files.writeString(
+                    dir.resolve("a.aof.manifest"),
+                    Manifest.EMPTY.withIncrement("incr", place).text());
             List<ReplicaAddress> read = found().replicas();
             assertEquals(announced.getFirst(), read.getFirst(), "seed " + seed);
             assertTrue(announced.containsAll(read), "seed " + seed);

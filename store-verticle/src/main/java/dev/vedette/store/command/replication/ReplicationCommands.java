@@ -1,8 +1,5 @@
 package dev.vedette.store.command.replication;
 
-import dev.vedette.store.role.TailWait;
-import dev.vedette.store.command.AccessControl;
-import dev.vedette.store.session.Args;
 import static dev.vedette.store.command.AclCategory.ADMIN;
 import static dev.vedette.store.command.AclCategory.CONNECTION;
 import static dev.vedette.store.command.AclCategory.DANGEROUS;
@@ -16,6 +13,7 @@ import static dev.vedette.store.command.CommandFlag.NO_MULTI;
 import static dev.vedette.store.command.CommandFlag.STALE;
 
 import dev.vedette.store.change.ReplicationState;
+import dev.vedette.store.command.AccessControl;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
@@ -25,6 +23,8 @@ import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.role.SavedWait;
+import dev.vedette.store.role.TailWait;
+import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.wire.bus.SnapshotContents;
@@ -418,7 +418,8 @@ public final class ReplicationCommands {
             call.fail("ERR REPLCONF TAIL is answered by replicas only, outside of transactions");
         } else {
             call.waitFor(new TailWait());
-            outbox.tell(new ToReplication.TailWanted(call.session().id(), call.args().text(2), offset));
+            outbox.tell(new ToReplication.TailWanted(
+                    call.session().id(), call.args().text(2), offset));
         }
     }
 
