@@ -78,11 +78,13 @@ def always(rounds):
     disk = sync_seconds()
     with contextlib.ExitStack() as stack:
         both = [stack.enter_context(server) for server in servers.both(WITH + ["--appendfsync", "always"])]
+        for server in both:
+            throughput.run(server, "set", 1, BYTES, 100_000, 10)  # as in the other parts, the first requests do not count
         for clients in CLIENTS:
             rates = {server: [] for server in both}
             for _ in range(rounds):
                 for server in both:
-                    rates[server].append(throughput.run(server, "set", 1, BYTES, 200 * clients + 2000, clients)[0])
+                    rates[server].append(throughput.run(server, "set", 1, BYTES, min(50_000, 1000 * clients + 2000), clients)[0])
             aim = None if clients != 50 else 1.5 if disk >= SLOW_SYNC_SECONDS else 1.0
             yield report.row("SET, always, %d clients (the disk syncs in %.2f ms)" % (clients, disk * 1000),
                              *(servers.median(rates[server]) for server in both), "requests/s", aim, "at least")

@@ -1,5 +1,6 @@
 package dev.vedette.store.appendonly;
 
+import dev.vedette.store.thread.Scheduling;
 import dev.vedette.wire.syntax.BytePath;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -84,9 +85,30 @@ final class FolderDisk implements Disk {
         Files.move(file(from), file(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
+    /** Freeing a large file's blocks takes tenths of a second. That is done by whoever closes it last: another thread. */
     @Override
     public void delete(String name) throws IOException {
-        Files.deleteIfExists(file(name));
+        FileChannel held;
+        try {
+            held = FileChannel.open(file(name), StandardOpenOption.READ);
+        } catch (IOException missingOrUnreadable) {
+            Files.deleteIfExists(file(name));
+            return;
+        }
+        try {
+            Files.deleteIfExists(file(name));
+        } finally {
+            Thread.ofPlatform().daemon().name("vedette-unlink").start(() -> close(held));
+        }
+    }
+
+    private static void close(FileChannel deleted) {
+        Scheduling.yieldToOthers();
+        try {
+            deleted.close();
+        } catch (IOException ignored) {
+            // Nothing was written, and the descriptor is released in any case.
+        }
     }
 
     @Override

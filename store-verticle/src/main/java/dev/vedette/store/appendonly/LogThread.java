@@ -2,6 +2,7 @@ package dev.vedette.store.appendonly;
 
 import dev.vedette.store.appendonly.DiskProgress.Policy;
 import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.store.thread.Scheduling;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -283,6 +284,7 @@ final class LogThread implements Runnable {
 
     @Override
     public void run() {
+        Scheduling.answerSoon(); // clients wait for this thread
         while (!ended) {
             long idleNanos = turn();
             if (idleNanos > 0) {

@@ -452,7 +452,9 @@ public final class Dispatcher {
             session.replies().beginReply();
             server.tracking.begin(session);
         }
-        long start = startNanos();
+        // As in Redis, what an append-only file replays is neither timed nor counted.
+        boolean replayed = session.kind == Session.Kind.MASTER && server.persistence.loading;
+        long start = replayed ? 0 : startNanos();
         try {
             handler.run(call);
             call.finish();
@@ -469,6 +471,9 @@ public final class Dispatcher {
         if (depth == depthAside) {
             session.replies().endReply();
             server.tracking.end(session, command);
+        }
+        if (replayed) {
+            return;
         }
         long end = System.nanoTime();
         long nanos = end - start;
