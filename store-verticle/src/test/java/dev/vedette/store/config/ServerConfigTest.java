@@ -61,8 +61,6 @@ class ServerConfigTest {
         assertEquals("0", actual.remove("repl-backlog-max-size"));
         assertEquals("no", actual.remove("replica-refuse-empty-master"));
         assertEquals("yes", actual.remove("warm-up"));
-        assertEquals("0", actual.remove("metrics-port"));
-        assertEquals("127.0.0.1", actual.remove("metrics-bind"));
         assertEquals(expected, actual);
     }
 
