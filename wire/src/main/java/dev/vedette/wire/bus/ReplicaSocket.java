@@ -62,7 +62,7 @@ public final class ReplicaSocket {
                 try {
                     new Socket(unix.fd().intValue()).shutdown();
                 } catch (IOException gone) {
-                    channel.pipeline().fireExceptionCaught(gone); // the peer was faster
+                    // The peer was faster; the channel is closed next.
                 }
             }
         }
