@@ -390,7 +390,7 @@ public final class StoreVerticle extends VerticleBase {
 
     /** Has everything ready for the first script; from any thread. */
     public void prepareScripts() {
-        context.runOnContext(turn -> server().scripting.whenReady(() -> {}));
+        context.runOnContext(turn -> server().scripting.prepare());
     }
 
     // ------------------------------------------------------------------ questions from inside the process

@@ -107,6 +107,15 @@ final class ScriptMachines {
         });
     }
 
+    /** Whoever still waits for the other thread has waited long enough. */
+    void makeNow() {
+        if (!waiting.isEmpty()) {
+            forScripts();
+            forFunctions();
+            runThoseWaiting();
+        }
+    }
+
     private void made(@Nullable ScriptMachine forScripts, @Nullable ScriptMachine forFunctions) {
         // Somebody who could not wait may have made one meanwhile.
         if (scripts == null) {

@@ -81,7 +81,16 @@ public final class Scripting implements Scripts {
 
     @Override
     public void whenReady(Runnable task) {
+        if (!isReady() && server.settings.busyReplyThresholdMillis > 0) {
+            // Others may overtake a script until they would have been told BUSY, and no longer.
+            server.clock.after(server.settings.busyReplyThresholdMillis, machines()::makeNow);
+        }
         machines().whenReady(task);
+    }
+
+    /** Has Lua made ready on another thread, before any script needs it. */
+    public void prepare() {
+        machines().whenReady(() -> {});
     }
 
     @Override
