@@ -14,15 +14,17 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
  * A client connection to a node, in RESP 2: commands go out as they come, answers are matched in order. Owned by the
  * event loop that opened it.
  */
-final class NodeLink {
+public final class NodeLink {
 
     /** Longest bulk that is taken, in bytes. */
     static final int REPLY_BYTES_MAX = 64 << 20;
@@ -30,13 +32,17 @@ final class NodeLink {
     /** Most parts of a reply that are taken. */
     static final int REPLY_PARTS_MAX = 1_000_000;
 
+    private static final int LOGIN_SECONDS_MAX = 30;
+
     /** Part of what a node without a password answers to one. */
     private static final String NO_PASSWORD = "without any password configured";
 
     private final NetSocket socket;
     private final Deque<Promise<Reply>> waiting = new ArrayDeque<>();
-    private final RespDecoder reader = new RespDecoder(REPLY_BYTES_MAX, REPLY_PARTS_MAX);
+    private final RespDecoder reader = new RespDecoder(REPLY_BYTES_MAX, REPLY_PARTS_MAX, REPLY_BYTES_MAX);
     private Consumer<Reply> unasked = answer -> {};
+    private final Promise<Void> end = Promise.promise();
+    private long bytesLeft = Long.MAX_VALUE;
     private boolean closed;
 
     private NodeLink(NetSocket socket) {
@@ -52,7 +58,7 @@ final class NodeLink {
     }
 
     /** Connects and, if there is a password, logs in; a node that knows no password takes everyone. */
-    static Future<NodeLink> open(NetClient client, String address, Logins.Login login) {
+    public static Future<NodeLink> open(NetClient client, String address, Logins.Login login) {
         return Future.succeededFuture(address) // What is no address fails the future.
                 .compose(to -> client.connect(ConsoleOptions.portOf(to), ConsoleOptions.hostOf(to)))
                 .map(NodeLink::on)
@@ -60,14 +66,17 @@ final class NodeLink {
                     if (login.password().isEmpty()) {
                         return Future.succeededFuture(link);
                     }
-                    return link.call(login(login.user(), login.password())).compose(answer -> {
-                        if (answer instanceof Reply.Error error
-                                && !error.value().contains(NO_PASSWORD)) {
-                            link.close();
-                            return Future.failedFuture(new IOException(error.value()));
-                        }
-                        return Future.succeededFuture(link);
-                    });
+                    return link.call(login(login.user(), login.password()))
+                            .timeout(LOGIN_SECONDS_MAX, TimeUnit.SECONDS)
+                            .onFailure(silent -> link.close())
+                            .compose(answer -> {
+                                if (answer instanceof Reply.Error error
+                                        && !error.value().contains(NO_PASSWORD)) {
+                                    link.close();
+                                    return Future.failedFuture(new IOException(error.value()));
+                                }
+                                return Future.succeededFuture(link);
+                            });
                 });
     }
 
@@ -77,18 +86,43 @@ final class NodeLink {
 
     /** Sends a command, one byte in each char; the future fails if the connection ends before its answer. */
     Future<Reply> call(List<String> arguments) {
-        Promise<Reply> promise = Promise.promise();
+        return pipeline(List.of(arguments)).map(List::getFirst);
+    }
+
+    /** Sends several commands in one write. The replies are in the same order. */
+    public Future<List<Reply>> pipeline(List<List<String>> commands) {
         if (closed) {
-            promise.fail(new IOException("connection is closed"));
-            return promise.future();
+            return Future.failedFuture(new IOException("connection is closed"));
         }
-        waiting.addLast(promise);
-        socket.write(RespEncoder.command(ByteText.bytes(arguments)));
-        return promise.future();
+        Buffer bytes = Buffer.buffer();
+        List<Future<Reply>> replies = new ArrayList<>();
+        for (List<String> command : commands) {
+            Promise<Reply> promise = Promise.promise();
+            waiting.addLast(promise);
+            replies.add(promise.future());
+            bytes.appendBuffer(RespEncoder.command(ByteText.bytes(command)));
+        }
+        socket.write(bytes);
+        return Future.all(replies).map(all -> all.list());
+    }
+
+    /** Closes the connection if the node sends more than this from now on. */
+    public void limitInput(long bytes) {
+        bytesLeft = bytes;
+    }
+
+    /** Whether it was closed because of {@link #limitInput}. */
+    public boolean isOverLimit() {
+        return bytesLeft < 0;
+    }
+
+    /** Completes when the connection has ended, for whatever reason. */
+    public Future<Void> ended() {
+        return end.future();
     }
 
     /** Where answers go that no command waits for: messages of a subscription. */
-    void onUnasked(Consumer<Reply> handler) {
+    public void onUnasked(Consumer<Reply> handler) {
         unasked = handler;
     }
 
@@ -96,12 +130,18 @@ final class NodeLink {
         return closed;
     }
 
-    void close() {
+    public void close() {
         socket.close();
         fail(new IOException("connection is closed"));
     }
 
     private void read(Buffer bytes) {
+        bytesLeft -= bytes.length();
+        if (isOverLimit()) {
+            fail(new IOException("the reply is too large for the console"));
+            socket.close();
+            return;
+        }
         try {
             reader.feed(bytes);
             for (Reply answer = reader.next(); answer != null; answer = reader.next()) {
@@ -120,6 +160,7 @@ final class NodeLink {
 
     private void fail(Throwable cause) {
         closed = true;
+        end.tryComplete();
         while (!waiting.isEmpty()) {
             waiting.removeFirst().tryFail(cause);
         }

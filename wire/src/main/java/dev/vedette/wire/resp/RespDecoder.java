@@ -51,6 +51,7 @@ public final class RespDecoder {
 
     private final int bulkBytesMax;
     private final int partsMax;
+    private final int lineBytesMax;
     private final Unread unread = new Unread();
     private final Deque<Open> open = new ArrayDeque<>();
     private long partsAnnounced;
@@ -76,6 +77,12 @@ public final class RespDecoder {
      * @param partsMax most parts that the aggregates of one reply may have together
      */
     public RespDecoder(int bulkBytesMax, int partsMax) {
+        this(bulkBytesMax, partsMax, LINE_BYTES_MAX);
+    }
+
+    /** A decoder with its own limit for lines: MONITOR sends each command, however long, as one. */
+    public RespDecoder(int bulkBytesMax, int partsMax, int lineBytesMax) {
+        this.lineBytesMax = lineBytesMax;
         this.bulkBytesMax = bulkBytesMax;
         this.partsMax = partsMax;
     }
@@ -196,8 +203,8 @@ public final class RespDecoder {
         }
         int end = unread.indexOf((byte) '\n', unread.from + searched);
         int length = end < 0 ? unread.available() : end - unread.from;
-        if (length > LINE_BYTES_MAX) {
-            throw new RespFormatException("Protocol error: a line of more than " + LINE_BYTES_MAX + " bytes");
+        if (length > lineBytesMax) {
+            throw new RespFormatException("Protocol error: a line of more than " + lineBytesMax + " bytes");
         }
         needsBytes = end < 0;
         if (needsBytes) {

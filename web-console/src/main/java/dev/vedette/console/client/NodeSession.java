@@ -1,0 +1,100 @@
+package dev.vedette.console.client;
+
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Refusal;
+import dev.vedette.console.observe.InfoFields;
+import dev.vedette.console.observe.NodeLink;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.syntax.ByteText;
+import io.vertx.core.Future;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Commands to one node, over a connection or over the event bus. See {@link Nodes#with}. */
+public final class NodeSession {
+
+    /** Delivers commands and collects their replies. */
+    interface Transport {
+        Future<List<Reply>> send(List<List<String>> commands);
+    }
+
+    private final String id;
+    private final Transport transport;
+    private final @Nullable NodeLink link;
+
+    NodeSession(String id, Transport transport, @Nullable NodeLink link) {
+        this.id = id;
+        this.transport = transport;
+        this.link = link;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    /** Runs independent commands at once. An error reply is a result like any other. */
+    public Future<List<Reply>> pipeline(List<List<String>> commands) {
+        return transport.send(commands).recover(cause -> Future.failedFuture(unreachable(id, cause)));
+    }
+
+    /** Runs a command. An error reply is a result like any other. */
+    public Future<Reply> call(List<String> command) {
+        return pipeline(List.of(command)).map(List::getFirst);
+    }
+
+    /** Runs a command. An error reply fails the future. */
+    public Future<Reply> ask(String... command) {
+        return call(List.of(command)).map(this::unlessError);
+    }
+
+    /** As {@link #ask}, after the command has been written to the audit log. */
+    public Future<Reply> audited(ApiRequest request, List<String> command) {
+        return request.audited(id, command, () -> call(command)).map(this::unlessError);
+    }
+
+    /** The default sections of INFO, fresh from the node. */
+    public Future<InfoFields> info() {
+        return ask("INFO").map(reply -> InfoFields.parse(ByteText.decode(Replies.bytes(reply))));
+    }
+
+    /** Fails unless the node says that it is a master right now. */
+    public Future<Void> requireMaster() {
+        return info().compose(info -> info.text("role").equals("master")
+                ? Future.succeededFuture()
+                : Future.failedFuture(new Refusal(409, "%s is not a master now. Nothing was sent.".formatted(id))));
+    }
+
+    /** The reply, or a {@link Refusal} thrown in place of an error. */
+    public Reply unlessError(Reply reply) {
+        if (!(reply instanceof Reply.Error(String error))) {
+            return reply;
+        }
+        throw new Refusal(
+                409,
+                error.startsWith("NOAUTH")
+                        ? "%s needs a password. Start the console with --password or --logins.".formatted(id)
+                        : "%s answered: %s".formatted(id, error));
+    }
+
+    /** The connection, for commands that leave state in it. The event bus keeps none between commands. */
+    public NodeLink connection() {
+        if (link == null) {
+            throw new Refusal(
+                    502,
+                    "This needs a connection to %s, which the console reaches only over the event bus.".formatted(id));
+        }
+        return link;
+    }
+
+    void close() {
+        if (link != null) {
+            link.close();
+        }
+    }
+
+    static Refusal unreachable(String id, Throwable cause) {
+        // Netty puts the name of the system call in front of the reason.
+        String reason = String.valueOf(cause.getMessage()).replaceFirst("^.*failed with error\\(-?\\d+\\): ", "");
+        return new Refusal(502, "No answer from %s: %s".formatted(id, reason));
+    }
+}

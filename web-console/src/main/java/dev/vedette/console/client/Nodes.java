@@ -1,0 +1,168 @@
+package dev.vedette.console.client;
+
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.ConsoleTls;
+import dev.vedette.console.Logins;
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Refusal;
+import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.FamilyGroup;
+import dev.vedette.console.observe.NodeCalls;
+import dev.vedette.console.observe.NodeLink;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.wire.resp.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Finds nodes and opens sessions with them, logged in as the console.
+ *
+ * <p>A connection is preferred, since it allows pipelines, SELECT and MONITOR. A cluster member whose client port is out of
+ * reach gets its commands over the event bus instead.
+ */
+public final class Nodes {
+
+    private static final int CONNECT_MILLIS = 2000;
+    private static final int INPUT_BYTES_MAX = 32 << 20;
+    private static final int BUS_REQUESTS_AT_ONCE = 16;
+
+    private final NetClient client;
+    private final ConsoleOptions options;
+    private final Supplier<ClusterView> cluster;
+    private final NodeCalls calls;
+
+    public Nodes(Vertx vertx, ConsoleOptions options, ConsoleTls tls, Supplier<ClusterView> cluster, NodeCalls calls) {
+        this.client = vertx.createNetClient(tls.apply(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS)));
+        this.options = options;
+        this.cluster = cluster;
+        this.calls = calls;
+    }
+
+    public Optional<NodeView> find(String id) {
+        return cluster.get().nodes().stream()
+                .filter(node -> node.id().equals(id))
+                .findFirst();
+    }
+
+    /** The node with this id; throws a {@link Refusal} if there is none. */
+    public NodeView get(String id) {
+        return find(id).orElseThrow(() -> unknown(id));
+    }
+
+    /** The first family that a node belongs to. */
+    public Optional<FamilyGroup> familyOf(String id) {
+        return FamilyGroup.of(cluster.get()).stream()
+                .filter(family -> family.has(id))
+                .findFirst();
+    }
+
+    /** Whether sentinels guard the server with this run id, under whatever address. */
+    public boolean isGuarded(String runId) {
+        return FamilyGroup.of(cluster.get()).stream()
+                .filter(FamilyGroup::guarded)
+                .flatMap(family -> family.servers().stream())
+                .anyMatch(server -> server.runId().equals(runId));
+    }
+
+    /** Runs {@code work} in a session with a node that the console watches, and closes the session after it. */
+    public <T> Future<T> with(String id, Function<NodeSession, Future<T>> work) {
+        return use(Future.succeededFuture(id).map(this::get).compose(this::open), work);
+    }
+
+    /** As {@link #with(String, Function)}, with the request's {@code node} and its database {@code db} selected. */
+    public <T> Future<T> with(ApiRequest request, Function<NodeSession, Future<T>> work) {
+        long database = database(request);
+        return with(request.text("node"), session -> {
+            if (database == 0) {
+                return work.apply(session);
+            }
+            session.connection();
+            return session.ask("SELECT", Long.toString(database)).compose(selected -> work.apply(session));
+        });
+    }
+
+    /** As {@link #with(String, Function)}, with any address. The console's password for servers is sent there. */
+    public <T> Future<T> withAny(String address, Function<NodeSession, Future<T>> work) {
+        return find(address).filter(node -> node.via() != NodeView.Via.MENTION).isPresent()
+                ? with(address, work)
+                : use(connect(address, address, options.logins().at(address).getFirst()), work);
+    }
+
+    /** The database that a request names. */
+    public static long database(ApiRequest request) {
+        return request.number("db", 0, 0, Integer.MAX_VALUE);
+    }
+
+    private static <T> Future<T> use(Future<NodeSession> opened, Function<NodeSession, Future<T>> work) {
+        return opened.compose(session -> opened.compose(work).andThen(done -> session.close()));
+    }
+
+    private Future<NodeSession> open(NodeView node) {
+        Logins logins = options.logins();
+        Logins.Login login = logins.nodes()
+                .getOrDefault(node.address(), node.role().equals("sentinel") ? logins.sentinels() : logins.servers());
+        return switch (node.via()) {
+            case POLL -> connect(node.id(), node.address(), login);
+            case BUS ->
+                connect(node.id(), node.address(), login)
+                        .compose(session -> identified(session, node))
+                        .otherwise(noConnection ->
+                                new NodeSession(node.id(), commands -> overBus(node, login, commands), null));
+            case MENTION ->
+                throw new Refusal(
+                        409,
+                        "%s is known from others only. Start the console with --sentinel or --node to reach it."
+                                .formatted(node.id()));
+        };
+    }
+
+    private Future<NodeSession> connect(String id, String address, Logins.Login login) {
+        Future<NodeLink> opening = NodeLink.open(client, address, login);
+        return inTime(opening)
+                .map(link -> {
+                    link.limitInput(INPUT_BYTES_MAX);
+                    return new NodeSession(id, commands -> inTime(link.pipeline(commands)), link);
+                })
+                .recover(cause -> {
+                    opening.onSuccess(NodeLink::close);
+                    return Future.failedFuture(NodeSession.unreachable(id, cause));
+                });
+    }
+
+    /** From this host, the address that a member announces may lead to another server: behind NAT, or on loopback. */
+    private static Future<NodeSession> identified(NodeSession session, NodeView node) {
+        return session.info()
+                .expecting(info -> info.text("run_id").equals(node.runId()))
+                .onFailure(other -> session.close())
+                .map(session);
+    }
+
+    private Future<List<Reply>> overBus(NodeView node, Logins.Login login, List<List<String>> commands) {
+        List<Reply> replies = new ArrayList<>();
+        Future<?> sent = Future.succeededFuture();
+        for (int from = 0; from < commands.size(); from += BUS_REQUESTS_AT_ONCE) {
+            List<List<String>> batch = commands.subList(from, Math.min(commands.size(), from + BUS_REQUESTS_AT_ONCE));
+            sent = sent.compose(before -> Future.all(batch.stream()
+                            .map(command -> calls.run(node, command, login))
+                            .toList())
+                    .map(all -> replies.addAll(all.list())));
+        }
+        return sent.map(replies);
+    }
+
+    private <T> Future<T> inTime(Future<T> answer) {
+        return answer.timeout(options.commandTimeoutMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static Refusal unknown(String id) {
+        return new Refusal(404, "No node %s is known.".formatted(id));
+    }
+}
