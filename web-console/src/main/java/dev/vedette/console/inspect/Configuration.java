@@ -1,0 +1,147 @@
+package dev.vedette.console.inspect;
+
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Secrets;
+import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.Nodes;
+import dev.vedette.console.client.Replies;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.wire.resp.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A node's settings beside the defaults and those of its siblings. Secrets are compared here and never leave. */
+public final class Configuration {
+
+    /** Settings that are expected to differ between the servers of a family. */
+    private static final Set<String> INDIVIDUAL = Set.of(
+            "port",
+            "tls-port",
+            "metrics-port",
+            "bind",
+            "dir",
+            "pidfile",
+            "logfile",
+            "unixsocket",
+            "dbfilename",
+            "replicaof",
+            "replica-announce-ip",
+            "replica-announce-port");
+
+    /** What a sentinel sets for each master, and the defaults. */
+    private static final Map<String, String> SENTINEL_DEFAULTS = Map.of(
+            "down-after-milliseconds",
+            "30000",
+            "failover-timeout",
+            "180000",
+            "parallel-syncs",
+            "1",
+            "notification-script",
+            "",
+            "client-reconfig-script",
+            "");
+
+    private final Nodes nodes;
+    private final Properties serverDefaults = new Properties();
+
+    public Configuration(Nodes nodes) {
+        this.nodes = nodes;
+        try (InputStream in = Configuration.class.getResourceAsStream("defaults.properties")) {
+            serverDefaults.load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Siblings are the family's other servers, or its other sentinels. Those that do not answer are named. */
+    public Future<JsonObject> compare(ApiRequest request) {
+        NodeView node = nodes.get(request.text("node"));
+        boolean sentinel = node.role().equals("sentinel");
+        List<NodeView> siblings = nodes.familyOf(node.id()).stream()
+                .flatMap(family -> (sentinel ? family.sentinels() : family.servers()).stream())
+                .filter(sibling -> !sibling.id().equals(node.id()))
+                .toList();
+        Map<String, Map<String, String>> theirs = new TreeMap<>();
+        Future<?> asked = Future.all(siblings.stream()
+                .filter(sibling -> !sibling.silent())
+                .map(sibling -> read(sibling.id(), sentinel)
+                        .onSuccess(settings -> theirs.put(sibling.id(), settings))
+                        .otherwiseEmpty())
+                .toList());
+        return read(node.id(), sentinel)
+                .compose(own -> asked.map(all -> new JsonObject()
+                        .put("compared", List.copyOf(theirs.keySet()))
+                        .put(
+                                "unreached",
+                                siblings.stream()
+                                        .map(NodeView::id)
+                                        .filter(id -> !theirs.containsKey(id))
+                                        .toList())
+                        .put(
+                                "settings",
+                                own.entrySet().stream()
+                                        .filter(setting -> !isAlias(setting.getKey(), own))
+                                        .map(setting -> row(setting.getKey(), setting.getValue(), sentinel, theirs))
+                                        .toList())));
+    }
+
+    private Future<Map<String, String>> read(String id, boolean sentinel) {
+        return nodes.with(
+                id,
+                node -> sentinel
+                        ? node.ask("SENTINEL", "MASTERS").map(Configuration::sentinelSettings)
+                        : node.ask("CONFIG", "GET", "*").map(reply -> new TreeMap<>(Replies.pairs(reply))));
+    }
+
+    /** Named as in sentinel.conf: the setting, then the master. */
+    private static Map<String, String> sentinelSettings(Reply masters) {
+        Map<String, String> settings = new TreeMap<>();
+        for (Reply reply : masters.elements()) {
+            Map<String, String> master = Replies.pairs(reply);
+            Stream.concat(Stream.of("quorum"), SENTINEL_DEFAULTS.keySet().stream())
+                    .forEach(name -> settings.put(name + " " + master.get("name"), master.getOrDefault(name, "")));
+        }
+        return settings;
+    }
+
+    /** CONFIG GET lists a renamed setting under both names. */
+    private static boolean isAlias(String name, Map<String, String> settings) {
+        String modern = name.replace("slave", "replica")
+                .replace("ziplist", "listpack")
+                .replace("lua-time-limit", "busy-reply-threshold");
+        return !modern.equals(name) && settings.containsKey(modern);
+    }
+
+    private JsonObject row(String name, String value, boolean sentinel, Map<String, Map<String, String>> theirs) {
+        String byDefault = sentinel ? SENTINEL_DEFAULTS.get(name.split(" ", 2)[0]) : serverDefaults.getProperty(name);
+        JsonObject differing = new JsonObject();
+        theirs.forEach((id, settings) -> {
+            String other = settings.getOrDefault(name, value);
+            if (!other.equals(value)) {
+                differing.put(id, shown(name, other));
+            }
+        });
+        return new JsonObject()
+                .put("name", Escapes.line(name))
+                .put("value", shown(name, value))
+                .put("default", byDefault)
+                .put("changed", byDefault != null && !byDefault.equals(value))
+                .put("drift", !differing.isEmpty() && !INDIVIDUAL.contains(name))
+                .put("siblings", differing);
+    }
+
+    private static String shown(String name, String value) {
+        // A module's settings are named module.setting.
+        boolean secret = Secrets.isSecretSetting(name.substring(name.lastIndexOf('.') + 1));
+        return secret && !value.isEmpty() ? "••••••" : Escapes.line(value);
+    }
+}

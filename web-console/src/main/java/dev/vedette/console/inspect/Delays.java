@@ -1,0 +1,90 @@
+package dev.vedette.console.inspect;
+
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Role;
+import dev.vedette.console.client.CommandText;
+import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.NodeSession;
+import dev.vedette.console.client.Nodes;
+import dev.vedette.console.client.Replies;
+import dev.vedette.wire.resp.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** What has kept a node's clients waiting: the slow log and the latency monitor. */
+public final class Delays {
+
+    private static final String SLOW_ENTRIES_MAX = "256";
+
+    private final Nodes nodes;
+
+    public Delays(Nodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Latest first. Arguments are keys and values, so viewers get only each command's name. */
+    public Future<JsonObject> slowLog(ApiRequest request) {
+        boolean withArguments = request.may(Role.OPERATOR);
+        return nodes.with(
+                request,
+                node -> node.ask("SLOWLOG", "GET", SLOW_ENTRIES_MAX)
+                        .compose(log -> setting(node, "slowlog-log-slower-than")
+                                .map(threshold -> JsonObject.of(
+                                        "thresholdMicros",
+                                        threshold,
+                                        "entries",
+                                        log.elements().stream()
+                                                .map(entry -> slowEntry(entry, withArguments))
+                                                .toList()))));
+    }
+
+    /** The latency monitor's events, and the time of one PING from the console. */
+    public Future<JsonObject> latency(ApiRequest request) {
+        return nodes.with(
+                request,
+                node -> node.ask("LATENCY", "LATEST")
+                        .compose(latest -> setting(node, "latency-monitor-threshold")
+                                .map(threshold -> JsonObject.of(
+                                        "thresholdMillis",
+                                        threshold,
+                                        "events",
+                                        latest.elements().stream()
+                                                .map(Delays::latencyEvent)
+                                                .toList())))
+                        .compose(answer -> {
+                            long startNanos = System.nanoTime();
+                            return node.call(List.of("PING"))
+                                    .map(pong -> answer.put("pingMicros", (System.nanoTime() - startNanos) / 1000));
+                        }));
+    }
+
+    /** Empty where the console may not use CONFIG. */
+    private static Future<String> setting(NodeSession node, String name) {
+        return node.call(List.of("CONFIG", "GET", name)).map(reply -> Replies.bytes(Replies.at(reply, 1)));
+    }
+
+    private static JsonObject slowEntry(Reply entry, boolean withArguments) {
+        List<String> command = Replies.strings(Replies.at(entry, 3));
+        return new JsonObject()
+                .put("id", Replies.number(Replies.at(entry, 0)))
+                .put("at", Replies.number(Replies.at(entry, 1)) * 1000)
+                .put("micros", Replies.number(Replies.at(entry, 2)))
+                .put(
+                        "command",
+                        CommandText.of(
+                                withArguments
+                                        ? command
+                                        : command.stream().limit(1).toList()))
+                .put("addr", Escapes.line(Replies.bytes(Replies.at(entry, 4))))
+                .put("name", Escapes.abbreviated(Replies.bytes(Replies.at(entry, 5)), 256));
+    }
+
+    private static JsonObject latencyEvent(Reply event) {
+        return new JsonObject()
+                .put("event", Escapes.line(Replies.bytes(Replies.at(event, 0))))
+                .put("at", Replies.number(Replies.at(event, 1)) * 1000)
+                .put("latestMillis", Replies.number(Replies.at(event, 2)))
+                .put("maxMillis", Replies.number(Replies.at(event, 3)));
+    }
+}
