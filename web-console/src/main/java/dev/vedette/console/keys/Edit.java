@@ -1,0 +1,172 @@
+package dev.vedette.console.keys;
+
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Refusal;
+import dev.vedette.console.client.Escapes;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * One change to a key, as a single atomic command.
+ *
+ * <p>The page shows a replica's copy of some time ago. An edit that overwrites is therefore a short script, which first
+ * compares the master's value with the digest of the one shown. WATCH would not do: it fails on every busy hash.
+ *
+ * @param command what is sent, one byte in each char
+ * @param unchanged what it means if the reply is 0 or nil; empty if that is a success
+ */
+record Edit(List<String> command, String unchanged) {
+
+    private static final String STALE =
+            "The value has changed since it was read. Nothing was written; reload it first.";
+    private static final String GONE = "It no longer exists.";
+    private static final String TAKEN = "It exists already. Nothing was written.";
+
+    /** The edit that a request's {@code action}, {@code type}, {@code key}, {@code name} and {@code value} describe. */
+    static Edit of(ApiRequest request) {
+        String key = field(request, "key");
+        return switch (request.text("action")) {
+            case "create" -> create(request, key);
+            case "add" -> add(request, key);
+            case "replace" -> replace(request, key);
+            case "remove" -> remove(request, key);
+            case "rename" -> new Edit(List.of("RENAMENX", key, field(request, "name")), TAKEN);
+            case "delete" -> new Edit(List.of("UNLINK", key), GONE);
+            case "expire" -> {
+                long seconds = request.number("seconds", 0, 1, Integer.MAX_VALUE);
+                yield seconds == 0
+                        ? new Edit(List.of("PERSIST", key), "")
+                        : new Edit(List.of("EXPIRE", key, Long.toString(seconds)), GONE);
+            }
+            default -> throw unknown();
+        };
+    }
+
+    private static Edit create(ApiRequest request, String key) {
+        if (request.text("type").equals("string")) {
+            return new Edit(List.of("SET", key, field(request, "value"), "NX"), TAKEN);
+        }
+        List<String> eval =
+                List.of("EVAL", "return redis.call('EXISTS', KEYS[1]) == 0 and redis.call(unpack(ARGV))", "1", key);
+        return new Edit(
+                Stream.concat(eval.stream(), add(request, key).command.stream()).toList(), TAKEN);
+    }
+
+    private static Edit add(ApiRequest request, String key) {
+        return new Edit(
+                switch (request.text("type")) {
+                    case "list" -> List.of("RPUSH", key, field(request, "value"));
+                    case "hash" -> List.of("HSETNX", key, field(request, "name"), field(request, "value"));
+                    case "set" -> List.of("SADD", key, field(request, "name"));
+                    case "zset" -> List.of("ZADD", key, "NX", field(request, "value"), field(request, "name"));
+                    case "stream" ->
+                        Stream.concat(
+                                        Stream.of("XADD", key, "*"),
+                                        request.text("value").lines().flatMap(Edit::streamField))
+                                .toList();
+                    default -> throw unknown();
+                },
+                TAKEN);
+    }
+
+    private static Stream<String> streamField(String line) {
+        String[] pair = line.split(" ?= ?", 2);
+        if (pair.length != 2) {
+            throw new Refusal(400, "Write each field of the entry on its own line, as name = value.");
+        }
+        return Stream.of(pair).map(Escapes::bytes);
+    }
+
+    private static Edit replace(ApiRequest request, String key) {
+        String value = field(request, "value");
+        return switch (request.text("type")) {
+            case "string" ->
+                guarded(
+                        request,
+                        key,
+                        value,
+                        "splice string",
+                        "redis.call('TYPE', key).ok == 'string' and redis.call('GETRANGE', key, name, name + %d)"
+                                .formatted(Values.PIECE_BYTES - 1),
+                        """
+                    if #value == #old then redis.call('SETRANGE', key, name, value) return 1 end
+                    local all = redis.call('GET', key)
+                    redis.call('SET', key, all:sub(1, name) .. value .. all:sub(name + #old + 1), 'KEEPTTL')""");
+            case "list" ->
+                guarded(
+                        request,
+                        key,
+                        value,
+                        "LSET",
+                        "redis.call('LINDEX', key, name)",
+                        "redis.call('LSET', key, name, value)");
+            // HSET clears a field's time to live, on servers that have those.
+            case "hash" -> guarded(request, key, value, "HSET", "redis.call('HGET', key, name)", """
+                    local expiry = redis.pcall('HPEXPIRETIME', key, 'FIELDS', 1, name)[1] or -1
+                    redis.call('HSET', key, name, value)
+                    if expiry > 0 then redis.call('HPEXPIREAT', key, expiry, 'FIELDS', 1, name) end""");
+            case "set" ->
+                guarded(
+                        request,
+                        key,
+                        value,
+                        "SADD and SREM",
+                        "redis.call('SISMEMBER', key, name) == 1 and ''",
+                        "if name ~= value then redis.call('SADD', key, value) redis.call('SREM', key, name) end");
+            case "zset" ->
+                guarded(
+                        request,
+                        key,
+                        value,
+                        "ZADD",
+                        "redis.call('ZSCORE', key, name)",
+                        "redis.call('ZADD', key, value, name)");
+            default -> throw unknown();
+        };
+    }
+
+    private static Edit remove(ApiRequest request, String key) {
+        String name = field(request, "name");
+        return switch (request.text("type")) {
+            // No command removes by index, so the element first gets a value that no other has.
+            case "list" ->
+                guarded(
+                        request,
+                        key,
+                        UUID.randomUUID().toString(),
+                        "LREM by index",
+                        "redis.call('LINDEX', key, name)",
+                        "redis.call('LSET', key, name, value) redis.call('LREM', key, 1, value)");
+            case "hash" -> new Edit(List.of("HDEL", key, name), GONE);
+            case "set" -> new Edit(List.of("SREM", key, name), GONE);
+            case "zset" -> new Edit(List.of("ZREM", key, name), GONE);
+            case "stream" -> new Edit(List.of("XDEL", key, name), GONE);
+            default -> throw unknown();
+        };
+    }
+
+    /** The title comes first because the audit log and the slow log keep only the start of a script. */
+    private static Edit guarded(ApiRequest request, String key, String value, String title, String read, String write) {
+        String script = """
+                --[[ %s, if unchanged ]] local key, name, value = KEYS[1], ARGV[1], ARGV[2]
+                local old = %s
+                if not old or redis.sha1hex(old) ~= ARGV[3] then return 0 end
+                %s
+                return 1""".formatted(title, read, write).replace('\n', ' ');
+        return new Edit(
+                List.of("EVAL", script, "1", key, field(request, "name"), value, field(request, "digest")), STALE);
+    }
+
+    /** The empty string is a valid key and a valid value, so a missing field must not read as one. */
+    private static String field(ApiRequest request, String name) {
+        if (request.body().getValue(name) instanceof String text) {
+            return Escapes.bytes(text);
+        }
+        throw new Refusal(400, "The request lacks the field %s.".formatted(name));
+    }
+
+    private static Refusal unknown() {
+        return new Refusal(400, "There is no such edit.");
+    }
+}

@@ -1,0 +1,47 @@
+package dev.vedette.console.keys;
+
+import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.NodeSession;
+import dev.vedette.console.client.Replies;
+import dev.vedette.wire.resp.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What can be asked about a key without reading it or counting as a use of it.
+ *
+ * @param name one byte in each char
+ * @param type as TYPE says
+ * @param ttlMillis -1 if it does not expire
+ * @param bytes MEMORY USAGE; -1 if the node refuses to tell
+ */
+record KeyFacts(String name, String type, long ttlMillis, long bytes) {
+
+    /** Leaves out keys that do not exist, or that the console's ACL user may not read. */
+    static Future<List<KeyFacts>> of(NodeSession node, List<String> keys) {
+        List<List<String>> commands = keys.stream()
+                .flatMap(key -> Stream.of(List.of("TYPE", key), List.of("PTTL", key), List.of("MEMORY", "USAGE", key)))
+                .toList();
+        return node.pipeline(commands)
+                .map(replies -> IntStream.range(0, keys.size())
+                        .filter(i -> !isForbiddenKey(replies.get(3 * i)))
+                        .mapToObj(i -> new KeyFacts(
+                                keys.get(i),
+                                Replies.bytes(node.unlessError(replies.get(3 * i))),
+                                Replies.number(replies.get(3 * i + 1)),
+                                Replies.number(replies.get(3 * i + 2))))
+                        .filter(facts -> !facts.type.equals("none"))
+                        .toList());
+    }
+
+    private static boolean isForbiddenKey(Reply reply) {
+        return reply instanceof Reply.Error(String error) && error.startsWith("NOPERM") && error.contains("to access");
+    }
+
+    JsonObject toJson() {
+        return JsonObject.of("key", Escapes.line(name), "type", type, "ttl", ttlMillis, "bytes", bytes);
+    }
+}

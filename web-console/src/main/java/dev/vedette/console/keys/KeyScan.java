@@ -1,0 +1,54 @@
+package dev.vedette.console.keys;
+
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.NodeSession;
+import dev.vedette.console.client.Replies;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** One step of a SCAN through the keys that start with a request's {@code prefix}. */
+final class KeyScan {
+
+    private static final int ROUNDS_MAX = 50;
+
+    private final String prefix;
+    private final String separator;
+    private final Set<String> keys = new TreeSet<>();
+    private String cursor;
+    private int rounds;
+
+    KeyScan(ApiRequest request) {
+        prefix = Escapes.bytes(request.text("prefix"));
+        separator = request.text("separator").isEmpty() ? ":" : Escapes.bytes(request.text("separator"));
+        cursor = request.text("cursor").isEmpty() ? "0" : Escapes.bytes(request.text("cursor"));
+    }
+
+    /** Scans until the end, until about {@code wanted} keys were found that {@code counts} accepts, or for 50 rounds. */
+    Future<List<String>> run(NodeSession node, long wanted, Predicate<String> counts) {
+        String pattern = prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + "*";
+        return node.ask("SCAN", cursor, "MATCH", pattern, "COUNT", "500").compose(reply -> {
+            cursor = Replies.bytes(Replies.at(reply, 0));
+            List<String> found = Replies.strings(Replies.at(reply, 1));
+            keys.addAll(found);
+            long missing = wanted - found.stream().filter(counts).count();
+            return cursor.equals("0") || missing <= 0 || ++rounds == ROUNDS_MAX
+                    ? Future.succeededFuture(List.copyOf(keys))
+                    : run(node, missing, counts);
+        });
+    }
+
+    /** Where the next step starts, at the same node; empty after the last one. */
+    String next() {
+        return cursor.equals("0") ? "" : cursor;
+    }
+
+    /** A key's start up to and including the first separator after the prefix; empty if there is none. */
+    String group(String key) {
+        int at = key.indexOf(separator, prefix.length());
+        return at < 0 ? "" : key.substring(0, at + separator.length());
+    }
+}

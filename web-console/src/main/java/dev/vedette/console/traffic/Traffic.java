@@ -1,0 +1,172 @@
+package dev.vedette.console.traffic;
+
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Refusal;
+import dev.vedette.console.api.Role;
+import dev.vedette.console.client.CommandText;
+import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.NodeSession;
+import dev.vedette.console.client.Nodes;
+import dev.vedette.console.client.Replies;
+import dev.vedette.console.observe.NodeLink;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.syntax.ByteText;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * MONITOR and subscriptions on behalf of a browser. Each ends when its time is up, when it has heard enough, when the
+ * browser leaves, or when the node closes the connection.
+ */
+public final class Traffic {
+
+    private static final int SECONDS_MAX = 60;
+    private static final int LISTENERS_MAX = 4;
+    private static final int MESSAGE_BYTES_MAX = 2048;
+    private static final String HELLO_CHANNEL = "__sentinel__:hello";
+
+    private final Vertx vertx;
+    private final Nodes nodes;
+    private int listeners;
+
+    public Traffic(Vertx vertx, Nodes nodes) {
+        this.vertx = vertx;
+        this.nodes = nodes;
+    }
+
+    /** Streams the commands whose text or client contains {@code filter}. */
+    public Future<JsonObject> monitor(ApiRequest request) {
+        String filter = request.text("filter").toLowerCase(Locale.ROOT);
+        return stream(
+                request,
+                List.of("MONITOR"),
+                reply -> MonitorLine.parse(Replies.bytes(reply))
+                        .filter(line -> withHeartbeats(request) || !isHeartbeat(line.command()))
+                        .map(line -> JsonObject.of(
+                                "at",
+                                line.millis(),
+                                "db",
+                                line.database(),
+                                "source",
+                                Escapes.line(line.client()),
+                                "text",
+                                CommandText.of(line.command())))
+                        .filter(line -> (line.getString("source") + " " + line.getString("text"))
+                                .toLowerCase(Locale.ROOT)
+                                .contains(filter)));
+    }
+
+    /** Streams the messages of the channels that match {@code pattern}. */
+    public Future<JsonObject> subscribe(ApiRequest request) {
+        return stream(
+                request,
+                List.of("PSUBSCRIBE", Escapes.bytes(request.text("pattern"))),
+                message -> Optional.of(new JsonObject()
+                                .put("at", System.currentTimeMillis())
+                                .put(
+                                        "source",
+                                        Escapes.abbreviated(Replies.bytes(Replies.at(message, 2)), MESSAGE_BYTES_MAX))
+                                .put(
+                                        "text",
+                                        Escapes.abbreviated(Replies.bytes(Replies.at(message, 3)), MESSAGE_BYTES_MAX)))
+                        .filter(line -> withHeartbeats(request)
+                                || !line.getString("source").equals(HELLO_CHANNEL)));
+    }
+
+    public Future<JsonObject> publish(ApiRequest request) {
+        String channel = Escapes.bytes(request.text("channel"));
+        if (channel.equals(HELLO_CHANNEL)) {
+            request.require(Role.ADMINISTRATOR); // A hello can point the sentinels at another master.
+        }
+        List<String> command = List.of("PUBLISH", channel, Escapes.bytes(request.text("message")));
+        return nodes.with(request, node -> node.audited(request, command))
+                .map(reply -> JsonObject.of("sent", CommandText.of(command), "receivers", Replies.number(reply)));
+    }
+
+    /** The keys used most within {@code seconds}. Only a master is asked: a replica does not see its master's reads. */
+    public Future<JsonObject> hottest(ApiRequest request) {
+        return nodes.with(
+                request,
+                node -> node.requireMaster()
+                        .compose(master -> node.ask("COMMAND"))
+                        .compose(table -> {
+                            HotKeys hot =
+                                    new HotKeys(table, Nodes.database(request), Escapes.bytes(request.text("prefix")));
+                            long startNanos = System.nanoTime();
+                            return listen(request, node, List.of("MONITOR"), () -> {}, reply -> {
+                                        MonitorLine.parse(Replies.bytes(reply)).ifPresent(hot::count);
+                                        return !hot.isFull();
+                                    })
+                                    .map(end -> hot.toJson()
+                                            .put("end", end)
+                                            .put("millis", (System.nanoTime() - startNanos) / 1_000_000));
+                        }));
+    }
+
+    private static boolean withHeartbeats(ApiRequest request) {
+        return request.body().getValue("heartbeats") instanceof Boolean wanted && wanted;
+    }
+
+    /** What sentinels and consoles send every second. */
+    private static boolean isHeartbeat(List<String> command) {
+        return switch (ByteText.lower(command.getFirst())) {
+            case "ping", "info" -> true;
+            case "publish" -> command.indexOf(HELLO_CHANNEL) == 1;
+            default -> false;
+        };
+    }
+
+    private Future<JsonObject> stream(
+            ApiRequest request, List<String> command, Function<Reply, Optional<JsonObject>> toLine) {
+        JsonLines lines = new JsonLines(request.context().response());
+        return nodes.with(
+                        request,
+                        node -> listen(request, node, command, lines::begin, reply -> {
+                            toLine.apply(reply).ifPresent(lines::add);
+                            return !lines.isFull();
+                        }))
+                .map(end -> JsonObject.of("end", end))
+                .onSuccess(lines::end);
+    }
+
+    /**
+     * Sends a command and passes on what follows its reply.
+     *
+     * @param wantsMore takes each message
+     * @return why it ended: {@code time}, {@code full} or {@code closed}
+     */
+    private Future<String> listen(
+            ApiRequest request, NodeSession node, List<String> command, Runnable begun, Predicate<Reply> wantsMore) {
+        long seconds = request.number("seconds", 10, 1, SECONDS_MAX);
+        NodeLink link = node.connection();
+        if (listeners == LISTENERS_MAX) {
+            throw new Refusal(429, "Too many others are listening to nodes. Try again in a minute.");
+        }
+        Promise<String> end = Promise.promise();
+        link.onUnasked(message -> {
+            if (!end.future().isComplete() && !wantsMore.test(message)) {
+                end.tryComplete("full");
+            }
+        });
+        link.ended().onSuccess(gone -> end.tryComplete(link.isOverLimit() ? "full" : "closed"));
+        if (request.context().response().closed()) {
+            return Future.succeededFuture("closed");
+        }
+        request.context().addEndHandler(browserLeft -> end.tryComplete("closed"));
+        listeners++;
+        return node.audited(request, command)
+                .compose(accepted -> {
+                    begun.run();
+                    long timer = vertx.setTimer(seconds * 1000, fired -> end.tryComplete("time"));
+                    return end.future().andThen(over -> vertx.cancelTimer(timer));
+                })
+                .andThen(over -> listeners--);
+    }
+}
