@@ -1,0 +1,180 @@
+package dev.vedette.console.operate;
+
+import dev.vedette.console.client.NodeSession;
+import dev.vedette.console.client.Replies;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.syntax.ByteText;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Hands a master's role to a chosen replica without losing an acknowledged write.
+ *
+ * <p>FAILOVER TO does that by itself, and Vedette's sentinels follow it between Vedette servers. Redis Sentinel would undo
+ * it, so there a sentinel has to lead. SENTINEL FAILOVER takes no replica as an argument: the chosen one gets the best
+ * priority for the duration. No priority is set to 0, so a console that dies halfway leaves a family that can fail over.
+ */
+final class FailoverPlan {
+
+    private static final long CATCH_UP_MILLIS = 5000;
+    private static final long PROMOTION_MILLIS = 15_000;
+
+    /** Outlasts both waits that run under it, and ends by itself if the console does not get to end it. */
+    private static final long PAUSE_MILLIS = CATCH_UP_MILLIS + PROMOTION_MILLIS + 10_000;
+
+    /** Sentinels read INFO every ten seconds. */
+    private static final long SENTINEL_MILLIS = 30_000;
+
+    private final Situation family;
+    private final Situation.Server master;
+    private final Situation.Server target;
+    private final String name;
+    private final Plan plan = new Plan();
+
+    private FailoverPlan(Situation family) {
+        this.family = family;
+        this.master = family.master();
+        this.target = family.target();
+        this.name = ByteText.encode(family.name());
+    }
+
+    static Plan of(Situation family) {
+        return new FailoverPlan(family).make();
+    }
+
+    private Plan make() {
+        new FailoverChecks(family, plan).run();
+        if (plan.isStopped()) {
+            return plan;
+        }
+        plan.effect("Writes wait until %s has them all. If that takes more than 5 s, the master stays as it is."
+                .formatted(target));
+        plan.effect("%s becomes the master; %s and the other replicas follow it.".formatted(target, master));
+        if (family.guarded()) {
+            withSentinels();
+        } else {
+            withoutSentinels();
+        }
+        return plan;
+    }
+
+    private void withoutSentinels() {
+        handOver();
+        for (Situation.Server other : family.siblings()) {
+            if (other.answers() && master.serves(other)) {
+                plan.then(Step.attempt(other.id(), "REPLICAOF", target.host(), target.port()));
+                plan.thenRewriteConfig(other);
+            }
+        }
+    }
+
+    private void withSentinels() {
+        Situation.Sentinel leader = family.sentinels().stream()
+                .filter(sentinel -> sentinel.hasQuorum() && sentinel.seesHealthy(target))
+                .max(Comparator.comparing(Situation.Sentinel::isVedette))
+                .orElseThrow();
+        if (master.isVedette()
+                && target.isVedette()
+                && family.sentinels().stream().allMatch(Situation.Sentinel::isVedette)) {
+            handOver();
+        } else if (leader.isVedette()) {
+            prefer(leader);
+            promote(leader);
+        } else {
+            plan.always(master.id(), "CLIENT", "UNPAUSE");
+            prefer(leader);
+            promoteWhilePaused(leader);
+        }
+        plan.then(new Step.Await(
+                leader.id(),
+                "Wait until the sentinel names the new master.",
+                SENTINEL_MILLIS,
+                nodes -> nodes.with(leader.id(), node -> node.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name))
+                        .map(address -> Replies.strings(address).equals(leader.addressOf(target)))));
+        plan.effect("Clients are disconnected and ask the sentinels for the new master.");
+    }
+
+    private void handOver() {
+        plan.then(Step.send(
+                master.id(),
+                "FAILOVER",
+                "TO",
+                master.listedHost(target).orElseThrow(),
+                target.port(),
+                "TIMEOUT",
+                Long.toString(CATCH_UP_MILLIS)));
+        awaitPromotion();
+        plan.thenRewriteConfig(target);
+        plan.thenRewriteConfig(master);
+    }
+
+    private void prefer(Situation.Sentinel leader) {
+        List<Situation.Server> rivals = family.siblings().stream()
+                .filter(other -> !other.answers() || (other.priority() > 0 && other.priority() <= target.priority()))
+                .toList();
+        if (!rivals.isEmpty()) {
+            lendPriority(target, 1);
+            rivals.stream().filter(rival -> rival.priority() == 1).forEach(rival -> lendPriority(rival, 2));
+        }
+        plan.then(new Step.Await(
+                leader.id(),
+                "Wait until the sentinel prefers the chosen replica (up to ten seconds).",
+                SENTINEL_MILLIS,
+                nodes -> nodes.with(leader.id(), node -> node.ask("SENTINEL", "REPLICAS", name))
+                        .map(this::isPreferred)));
+    }
+
+    private void lendPriority(Situation.Server replica, int priority) {
+        plan.then(Step.send(replica.id(), "CONFIG", "SET", "replica-priority", Integer.toString(priority)));
+        plan.always(replica.id(), "CONFIG", "SET", "replica-priority", Long.toString(replica.priority()));
+        if (replica.hasConfigFile()) {
+            plan.always(replica.id(), "CONFIG", "REWRITE"); // The sentinel has had the lent priority written there.
+        }
+    }
+
+    private boolean isPreferred(Reply replicas) {
+        Map.Entry<Long, List<Map<String, String>>> best = replicas.elements().stream()
+                .map(Replies::pairs)
+                .filter(replica -> "slave".equals(replica.get("flags")))
+                .collect(Collectors.groupingBy(
+                        replica -> Replies.number(replica.get("slave-priority")), TreeMap::new, Collectors.toList()))
+                .higherEntry(0L);
+        return best != null && best.getValue().stream().allMatch(target::is);
+    }
+
+    /** Redis Sentinel leaves the old master taking writes, which are lost. So it is paused until it is a replica. */
+    private void promoteWhilePaused(Situation.Sentinel leader) {
+        plan.then(Step.send(master.id(), "CLIENT", "PAUSE", Long.toString(PAUSE_MILLIS), "WRITE"));
+        plan.then(new Step.Await(
+                target.id(),
+                "Wait until the replica has every write.",
+                CATCH_UP_MILLIS,
+                nodes -> nodes.with(master.id(), NodeSession::info)
+                        .compose(ahead -> nodes.with(target.id(), NodeSession::info)
+                                .map(behind -> behind.number("slave_repl_offset", -1)
+                                        >= ahead.number("master_repl_offset", Long.MAX_VALUE)))));
+        promote(leader);
+        plan.then(Step.send(master.id(), "REPLICAOF", target.host(), target.port()));
+        plan.then(Step.attempt(master.id(), "CLIENT", "KILL", "TYPE", "normal"));
+        plan.then(Step.attempt(master.id(), "CLIENT", "KILL", "TYPE", "pubsub"));
+        plan.then(Step.attempt(master.id(), "CLIENT", "UNPAUSE"));
+        plan.thenRewriteConfig(master);
+    }
+
+    private void promote(Situation.Sentinel leader) {
+        plan.then(Step.send(leader.id(), "SENTINEL", "FAILOVER", name));
+        awaitPromotion();
+    }
+
+    private void awaitPromotion() {
+        plan.then(new Step.Await(
+                target.id(),
+                "Wait until the replica is a master.",
+                PROMOTION_MILLIS,
+                nodes -> nodes.with(target.id(), NodeSession::info)
+                        .map(info -> info.text("role").equals("master"))));
+    }
+}

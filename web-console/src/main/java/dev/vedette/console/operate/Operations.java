@@ -1,0 +1,107 @@
+package dev.vedette.console.operate;
+
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Refusal;
+import dev.vedette.console.api.Role;
+import dev.vedette.console.client.Nodes;
+import dev.vedette.console.observe.FamilyGroup;
+import dev.vedette.console.observe.NodeView;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Rehearses and runs the {@code operation} that a request names at its {@code node}. One runs in a family at a time. */
+public final class Operations {
+
+    private static final Pattern ADDRESS = Pattern.compile("([\\w.-]{1,253}|\\[[\\p{XDigit}:.]{2,45}]):[1-9]\\d{0,4}");
+
+    private final Vertx vertx;
+    private final Nodes nodes;
+    private final Survey survey;
+
+    /** Servers rather than families, because a family without sentinels changes its name in a failover. */
+    private final Set<String> busyServers = new HashSet<>();
+
+    public Operations(Vertx vertx, Nodes nodes) {
+        this.vertx = vertx;
+        this.nodes = nodes;
+        this.survey = new Survey(nodes);
+    }
+
+    /** The plan. Nothing is changed. */
+    public Future<JsonObject> rehearse(ApiRequest request) {
+        return plan(request, family(request)).map(Plan::toJson);
+    }
+
+    /** Runs the plan whose fingerprint is {@code agreed}. If the plan is another by now, answers with that and no results. */
+    public Future<JsonObject> run(ApiRequest request) {
+        FamilyGroup family = family(request);
+        List<String> servers = family.servers().stream().map(NodeView::id).toList();
+        if (!Collections.disjoint(busyServers, servers)) {
+            throw new Refusal(409, "Another operation is running in this family.");
+        }
+        Future<Plan> planned = plan(request, family);
+        busyServers.addAll(servers);
+        return planned.compose(plan -> plan.isStopped() || !plan.fingerprint().equals(request.text("agreed"))
+                        ? Future.succeededFuture(plan.toJson().put("changed", true))
+                        : new PlanRun(vertx, nodes, request).run(plan))
+                .andThen(done -> servers.forEach(busyServers::remove));
+    }
+
+    private FamilyGroup family(ApiRequest request) {
+        NodeView node = nodes.get(request.text("node"));
+        return nodes.familyOf(node.id())
+                .filter(family -> !node.role().equals("sentinel"))
+                .orElseThrow(() -> new Refusal(400, "Operations are for servers, not for sentinels."));
+    }
+
+    private Future<Plan> plan(ApiRequest request, FamilyGroup family) {
+        return planner(request)
+                .compose(planner -> survey.of(family, request.text("node")).map(situation -> {
+                    if (situation.target().answers()) {
+                        return planner.apply(situation);
+                    }
+                    Plan plan = new Plan();
+                    plan.stop("Node", situation.target().problem());
+                    return plan;
+                }));
+    }
+
+    private Future<Function<Situation, Plan>> planner(ApiRequest request) {
+        if (request.text("operation").equals("add")) {
+            return adding(request);
+        }
+        long seconds = request.number("seconds", 10, 1, 300);
+        long priority = request.number("priority", 100, 1, Integer.MAX_VALUE);
+        Function<Situation, Plan> planner = switch (request.text("operation")) {
+            case "failover" -> FailoverPlan::of;
+            case "save" -> RoutinePlans::save;
+            case "rewrite" -> RoutinePlans::rewriteAppendOnlyFile;
+            case "rewrite-config" -> RoutinePlans::rewriteConfig;
+            case "pause" -> situation -> RoutinePlans.pause(situation, seconds);
+            case "resume" -> RoutinePlans::resume;
+            case "take-out" -> RoutinePlans::takeOut;
+            case "put-back" -> situation -> RoutinePlans.putBack(situation, priority);
+            default -> throw new Refusal(400, "There is no such operation.");
+        };
+        return Future.succeededFuture(planner);
+    }
+
+    /** For administrators: it erases a server's data, and the console logs in at an address of the caller's choice. */
+    private Future<Function<Situation, Plan>> adding(ApiRequest request) {
+        request.require(Role.ADMINISTRATOR);
+        String address = request.text("address").strip();
+        if (!ADDRESS.matcher(address).matches()) {
+            throw new Refusal(400, "Give the new replica as host:port.");
+        }
+        return survey.newcomer(address)
+                .map(newcomer -> situation -> RoutinePlans.add(
+                        situation, newcomer, nodes.isGuarded(newcomer.info().text("run_id"))));
+    }
+}

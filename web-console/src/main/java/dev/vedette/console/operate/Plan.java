@@ -1,0 +1,117 @@
+package dev.vedette.console.operate;
+
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What an operation checked, what it would send, and what would come of it. */
+final class Plan {
+
+    enum Verdict {
+        OK,
+        /** The operator may go ahead, knowingly. */
+        WARN,
+        /** The plan cannot run. */
+        STOP
+    }
+
+    record Check(String topic, Verdict verdict, String text) {}
+
+    private final List<Check> checks = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
+    private final List<Step.Send> cleanup = new ArrayList<>();
+    private final List<String> effects = new ArrayList<>();
+
+    void ok(String topic, String text) {
+        checks.add(new Check(topic, Verdict.OK, text));
+    }
+
+    void warn(String topic, String text) {
+        checks.add(new Check(topic, Verdict.WARN, text));
+    }
+
+    void stop(String topic, String text) {
+        checks.add(new Check(topic, Verdict.STOP, text));
+    }
+
+    void then(Step step) {
+        steps.add(step);
+    }
+
+    /** Makes a change survive a restart, where the server has a configuration file. */
+    void thenRewriteConfig(Situation.Server server) {
+        if (server.hasConfigFile()) {
+            then(Step.attempt(server.id(), "CONFIG", "REWRITE"));
+        }
+    }
+
+    /** Adds a command that is sent at the end, even after a step has failed. */
+    void always(String node, String... command) {
+        cleanup.add(Step.attempt(node, command));
+    }
+
+    void effect(String text) {
+        effects.add(text);
+    }
+
+    List<Check> checks() {
+        return List.copyOf(checks);
+    }
+
+    List<Step> steps() {
+        return List.copyOf(steps);
+    }
+
+    List<Step.Send> cleanup() {
+        return List.copyOf(cleanup);
+    }
+
+    boolean isStopped() {
+        return checks.stream().anyMatch(check -> check.verdict == Verdict.STOP);
+    }
+
+    /** What an operator agrees to: the steps and the topics of the warnings, but not figures that change all the time. */
+    String fingerprint() {
+        String terms = Stream.concat(
+                        Stream.concat(steps.stream(), cleanup.stream()).map(step -> step.node() + " " + step.text()),
+                        checks.stream()
+                                .filter(check -> check.verdict != Verdict.OK)
+                                .map(Check::topic))
+                .collect(Collectors.joining("\n"));
+        return UUID.nameUUIDFromBytes(terms.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    JsonObject toJson() {
+        return new JsonObject()
+                .put(
+                        "checks",
+                        checks.stream()
+                                .map(check -> JsonObject.of(
+                                        "topic",
+                                        check.topic,
+                                        "verdict",
+                                        check.verdict.name().toLowerCase(Locale.ROOT),
+                                        "text",
+                                        check.text))
+                                .toList())
+                .put(
+                        "steps",
+                        Stream.concat(
+                                        steps.stream().map(Plan::toJson),
+                                        cleanup.stream()
+                                                .map(step -> toJson(step).put("always", true)))
+                                .toList())
+                .put("effects", effects)
+                .put("stopped", isStopped())
+                .put("fingerprint", fingerprint());
+    }
+
+    private static JsonObject toJson(Step step) {
+        return JsonObject.of("node", step.node(), step instanceof Step.Send ? "command" : "wait", step.text());
+    }
+}

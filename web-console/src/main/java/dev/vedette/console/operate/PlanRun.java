@@ -1,0 +1,102 @@
+package dev.vedette.console.operate;
+
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.Nodes;
+import dev.vedette.console.client.Replies;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+/** Carries a plan out, step by step. It runs to its end whether or not the browser stays. */
+final class PlanRun {
+
+    private static final long POLL_MILLIS = 50;
+
+    private final Vertx vertx;
+    private final Nodes nodes;
+    private final ApiRequest request;
+    private final JsonArray results = new JsonArray();
+    private boolean begun;
+    private boolean aborted;
+
+    PlanRun(Vertx vertx, Nodes nodes, ApiRequest request) {
+        this.vertx = vertx;
+        this.nodes = nodes;
+        this.request = request;
+    }
+
+    /**
+     * The plan with one result for each step.
+     *
+     * <p>All commands are written to the audit log as they are sent. A log that fails stops the first command only: a
+     * failover abandoned halfway would do more harm than a gap in the record.
+     */
+    Future<JsonObject> run(Plan plan) {
+        Future<Void> progress = Future.succeededFuture();
+        for (Step step : plan.steps()) {
+            progress = progress.compose(before -> aborted ? skip() : take(step));
+        }
+        for (Step step : plan.cleanup()) {
+            progress = progress.compose(before -> begun ? take(step) : skip());
+        }
+        return progress.map(done -> plan.toJson().put("results", results).put("aborted", aborted));
+    }
+
+    private Future<Void> skip() {
+        results.add(JsonObject.of("state", "skipped"));
+        return Future.succeededFuture();
+    }
+
+    private Future<Void> take(Step step) {
+        Future<String> outcome = switch (step) {
+            case Step.Send send -> send(send);
+            case Step.Await await -> await(await);
+        };
+        return outcome.transform(done -> {
+            if (done.succeeded()) {
+                results.add(JsonObject.of("state", "done", "reply", done.result()));
+            } else {
+                results.add(JsonObject.of(
+                        "state", "failed", "error", String.valueOf(done.cause().getMessage())));
+                aborted |= !(step instanceof Step.Send send) || send.essential();
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    private Future<String> send(Step.Send step) {
+        Future<Void> recorded = request.audit(step.node(), step.command());
+        return (begun ? Future.<Void>succeededFuture() : recorded)
+                .compose(ready -> {
+                    begun = true;
+                    return nodes.withAny(
+                                    step.node(),
+                                    node -> node.call(step.command()).map(node::unlessError))
+                            .onFailure(cause -> request.audit(step.node(), step.command(), "failed"));
+                })
+                .map(reply -> Escapes.line(Replies.bytes(reply)));
+    }
+
+    /** A failed question counts as "not yet": nodes drop their clients when they change roles. */
+    private Future<String> await(Step.Await step) {
+        Promise<String> reached = Promise.promise();
+        long timer = vertx.setTimer(
+                step.limitMillis(),
+                fired -> reached.tryFail("This did not happen within %s s.".formatted(step.limitMillis() / 1000)));
+        poll(step, reached);
+        return reached.future().andThen(done -> vertx.cancelTimer(timer));
+    }
+
+    private void poll(Step.Await step, Promise<String> reached) {
+        step.condition().apply(nodes).otherwise(false).onSuccess(holds -> {
+            if (holds) {
+                reached.tryComplete("");
+            } else if (!reached.future().isComplete()) {
+                vertx.setTimer(POLL_MILLIS, fired -> poll(step, reached));
+            }
+        });
+    }
+}

@@ -1,0 +1,153 @@
+package dev.vedette.console.operate;
+
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.observe.InfoFields;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A family as its nodes described it a moment ago.
+ *
+ * @param name the name that sentinels know it by
+ * @param guarded whether it has sentinels, answering or not
+ * @param target the server that the operation is about
+ * @param master the family's master; may be the target
+ * @param replicas its other servers; may include the target
+ * @param sentinels those that answered
+ */
+record Situation(
+        String name, boolean guarded, Server target, Server master, List<Server> replicas, List<Sentinel> sentinels) {
+
+    /**
+     * A server.
+     *
+     * @param problem why it did not answer; empty if it did
+     * @param config empty if the console may not read it
+     */
+    record Server(String id, String problem, InfoFields info, Map<String, String> config) {
+
+        boolean answers() {
+            return problem.isEmpty();
+        }
+
+        boolean isMaster() {
+            return info.text("role").equals("master");
+        }
+
+        boolean isReplica() {
+            return info.text("role").equals("slave");
+        }
+
+        boolean isVedette() {
+            return !info.text("vedette_version").isEmpty();
+        }
+
+        boolean hasConfigFile() {
+            return !info.text("config_file").isEmpty();
+        }
+
+        boolean isLinked() {
+            return info.text("master_link_status").equals("up");
+        }
+
+        long priority() {
+            return info.number("slave_priority", 0);
+        }
+
+        String host() {
+            return ConsoleOptions.hostOf(id);
+        }
+
+        String port() {
+            return Integer.toString(ConsoleOptions.portOf(id));
+        }
+
+        String setting(String name) {
+            return config.getOrDefault(name, "");
+        }
+
+        String software() {
+            return isVedette() ? "Vedette " + info.text("vedette_version") : "Redis " + info.text("redis_version");
+        }
+
+        /** Whether it has FAILOVER, CLIENT PAUSE WRITE and replica-announced, which came with Redis 6.2. */
+        boolean isAtLeast62() {
+            return !info.text("redis_version").matches("([0-5]|6\\.[01])\\..*");
+        }
+
+        boolean serves(Server replica) {
+            return listedHost(replica).isPresent();
+        }
+
+        /** The host of an attached replica as this server spells it, which is what FAILOVER TO demands. */
+        Optional<String> listedHost(Server replica) {
+            return info.sections().getOrDefault("Replication", Map.of()).values().stream()
+                    .map(InfoFields::parts)
+                    .filter(replica::isAt)
+                    .findFirst()
+                    .map(fields -> fields.get("ip"));
+        }
+
+        /** Whether the fields {@code ip} and {@code port} name this server. */
+        boolean isAt(Map<String, String> fields) {
+            String ip = fields.getOrDefault("ip", "");
+            return host().equals(ip.equals("::1") || ip.equals("localhost") ? "127.0.0.1" : ip)
+                    && port().equals(fields.get("port"));
+        }
+
+        /** Whether an entry of SENTINEL MASTER or SENTINEL REPLICAS is about this server. */
+        boolean is(Map<String, String> entry) {
+            return isAt(entry) || (answers() && info.text("run_id").equals(entry.get("runid")));
+        }
+
+        /** The id only: the configuration holds passwords. */
+        @Override
+        public String toString() {
+            return id;
+        }
+    }
+
+    /**
+     * A sentinel's view of the family.
+     *
+     * @param quorum its reply to SENTINEL CKQUORUM
+     * @param master its reply to SENTINEL MASTER
+     * @param replicas its reply to SENTINEL REPLICAS
+     */
+    record Sentinel(
+            String id,
+            boolean isVedette,
+            String quorum,
+            Map<String, String> master,
+            List<Map<String, String>> replicas) {
+
+        boolean hasQuorum() {
+            return quorum.startsWith("OK");
+        }
+
+        /** Host and port under which this sentinel knows a replica. */
+        List<String> addressOf(Server replica) {
+            return replicas.stream()
+                    .filter(replica::is)
+                    .limit(1)
+                    .flatMap(entry -> Stream.of(entry.getOrDefault("ip", ""), entry.getOrDefault("port", "")))
+                    .toList();
+        }
+
+        boolean seesHealthy(Server replica) {
+            return replicas.stream()
+                    .anyMatch(entry -> replica.is(entry)
+                            && !"0".equals(entry.get("slave-priority"))
+                            && "slave".equals(entry.get("flags")));
+        }
+    }
+
+    /** The replicas besides the target. */
+    List<Server> siblings() {
+        return replicas.stream()
+                .filter(replica -> !replica.id().equals(target.id()))
+                .toList();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.vedette.console.operate;
+
+import dev.vedette.console.client.NodeSession;
+import dev.vedette.console.client.Nodes;
+import dev.vedette.console.client.Replies;
+import dev.vedette.console.observe.FamilyGroup;
+import dev.vedette.console.observe.InfoFields;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.wire.syntax.ByteText;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Asks a family's nodes for the facts that a plan is made of. Changes nothing. */
+final class Survey {
+
+    private final Nodes nodes;
+
+    Survey(Nodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** The master is asked first, so that writes during the survey do not look like lag. */
+    Future<Situation> of(FamilyGroup family, String target) {
+        return member(family.master()).compose(master -> {
+            List<Future<Situation.Server>> replicas = family.servers().stream()
+                    .map(NodeView::id)
+                    .filter(id -> !id.equals(master.id()))
+                    .map(this::member)
+                    .toList();
+            List<Future<Situation.Sentinel>> sentinels = family.sentinels().stream()
+                    .filter(node -> !node.silent())
+                    .map(node -> sentinel(node, family.name()))
+                    .toList();
+            return answered(replicas)
+                    .compose(servers -> answered(sentinels)
+                            .map(guards -> new Situation(
+                                    family.name(),
+                                    family.guarded(),
+                                    servers.stream()
+                                            .filter(server -> server.id().equals(target))
+                                            .findFirst()
+                                            .orElse(master),
+                                    master,
+                                    servers,
+                                    guards)));
+        });
+    }
+
+    /** A server that the console may not be watching yet. */
+    Future<Situation.Server> newcomer(String address) {
+        return nodes.withAny(address, Survey::server)
+                .otherwise(cause -> absent(address, String.valueOf(cause.getMessage())));
+    }
+
+    private Future<Situation.Server> member(String id) {
+        return nodes.find(id)
+                        .filter(node -> node.silent() && node.via() != NodeView.Via.MENTION)
+                        .isPresent()
+                ? Future.succeededFuture(absent(id, "%s does not answer.".formatted(id)))
+                : nodes.with(id, Survey::server).otherwise(cause -> absent(id, String.valueOf(cause.getMessage())));
+    }
+
+    private static Future<Situation.Server> server(NodeSession node) {
+        return node.info()
+                .compose(info -> node.call(List.of("CONFIG", "GET", "*"))
+                        .map(config -> new Situation.Server(node.id(), "", info, Replies.pairs(config))));
+    }
+
+    private static Situation.Server absent(String id, String problem) {
+        return new Situation.Server(id, problem, InfoFields.EMPTY, Map.of());
+    }
+
+    private Future<Situation.Sentinel> sentinel(NodeView view, String name) {
+        List<List<String>> questions = Stream.of("CKQUORUM", "MASTER", "REPLICAS")
+                .map(question -> List.of("SENTINEL", question, ByteText.encode(name)))
+                .toList();
+        return nodes.with(
+                view.id(),
+                node -> node.pipeline(questions)
+                        .map(replies -> new Situation.Sentinel(
+                                view.id(),
+                                !view.info().text("vedette_version").isEmpty(),
+                                Replies.bytes(replies.get(0)),
+                                Replies.pairs(node.unlessError(replies.get(1))),
+                                replies.get(2).elements().stream()
+                                        .map(Replies::pairs)
+                                        .toList())));
+    }
+
+    private static <T> Future<List<T>> answered(List<Future<T>> questions) {
+        return Future.join(questions)
+                .otherwiseEmpty()
+                .map(done -> questions.stream()
+                        .filter(Future::succeeded)
+                        .map(Future::result)
+                        .toList());
+    }
+}
