@@ -1,2 +1,8 @@
 // The pages for nodes, operations and keys.
-export const PAGES = [];
+import {KeysPage} from './keys.js';
+import {NodePage} from './node.js';
+
+export const PAGES = [
+  {id: 'node', name: 'Nodes', component: NodePage},
+  {id: 'keys', name: 'Keys', role: 'operator', component: KeysPage},
+];

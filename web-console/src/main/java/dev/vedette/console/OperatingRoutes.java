@@ -1,13 +1,26 @@
 package dev.vedette.console;
 
 import dev.vedette.console.api.Api;
+import dev.vedette.console.api.Role;
+import dev.vedette.console.client.Nodes;
+import dev.vedette.console.inspect.Clients;
+import dev.vedette.console.inspect.Configuration;
+import dev.vedette.console.inspect.Delays;
+import dev.vedette.console.keys.Edits;
+import dev.vedette.console.keys.Keyspace;
+import dev.vedette.console.keys.Values;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodeCalls;
+import dev.vedette.console.operate.Operations;
+import dev.vedette.console.traffic.Traffic;
 import io.vertx.core.Vertx;
 import java.util.function.Supplier;
 
-/** Mounts the routes behind the pages for nodes, operations and keys. */
+/** Mounts the routes behind the pages for nodes, operations and keys. Reads are POSTs too: a key may not fit a URL. */
 final class OperatingRoutes {
+
+    /** Room for an element's name and value with every byte escaped. */
+    private static final int EDIT_BYTES_MAX = 1 << 20;
 
     private OperatingRoutes() {}
 
@@ -17,5 +30,31 @@ final class OperatingRoutes {
             ConsoleOptions options,
             ConsoleTls tls,
             Supplier<ClusterView> cluster,
-            NodeCalls calls) {}
+            NodeCalls calls) {
+        Nodes nodes = new Nodes(vertx, options, tls, cluster, calls);
+
+        Clients clients = new Clients(nodes);
+        Delays delays = new Delays(nodes);
+        api.post("/api/node/clients", Role.VIEWER, clients::list);
+        api.post("/api/node/clients/kill", Role.OPERATOR, clients::kill);
+        api.post("/api/node/slowlog", Role.VIEWER, delays::slowLog);
+        api.post("/api/node/latency", Role.VIEWER, delays::latency);
+        api.post("/api/node/config", Role.VIEWER, new Configuration(nodes)::compare);
+
+        Operations operations = new Operations(vertx, nodes);
+        api.post("/api/operations/rehearse", Role.OPERATOR, operations::rehearse);
+        api.post("/api/operations/run", Role.OPERATOR, operations::run);
+
+        Keyspace keyspace = new Keyspace(nodes);
+        api.post("/api/keys/usage", Role.VIEWER, keyspace::measure);
+        api.post("/api/keys/browse", Role.OPERATOR, keyspace::browse);
+        api.post("/api/keys/value", Role.OPERATOR, request -> Values.read(nodes, request));
+        api.post("/api/keys/edit", Role.OPERATOR, EDIT_BYTES_MAX, new Edits(nodes)::apply);
+
+        Traffic traffic = new Traffic(vertx, nodes);
+        api.post("/api/keys/hottest", Role.OPERATOR, traffic::hottest);
+        api.post("/api/traffic/monitor", Role.OPERATOR, traffic::monitor);
+        api.post("/api/traffic/subscribe", Role.OPERATOR, traffic::subscribe);
+        api.post("/api/traffic/publish", Role.OPERATOR, traffic::publish);
+    }
 }

@@ -1,0 +1,67 @@
+// The dialog that changes a key. It writes to the master that it names, or not at all.
+import {post} from '../api.js';
+import {modal} from '../confirm.js';
+import {t} from '../i18n.js';
+import {data, form, hint, input, problem, select} from './parts.js';
+import {useAction} from './requests.js';
+
+const {h} = window.preact;
+const {useState} = window.preactHooks;
+
+/** What the name and the value of a row are called; `named` if the user chooses the name. */
+export const TYPES = {
+  string: {name: t('Byte offset'), value: t('Value')},
+  hash: {name: t('Field'), value: t('Value'), named: true},
+  list: {name: t('Index'), value: t('Value')},
+  set: {name: t('Member'), named: true},
+  zset: {name: t('Member'), value: t('Score'), named: true},
+  stream: {name: 'ID', value: t('Fields')},
+};
+
+const TITLES = {
+  create: t('New key'), add: t('Add'), replace: t('Edit'), remove: t('Remove'), expire: t('Time to live'), rename: t('Rename'), delete: t('Delete'),
+};
+
+function fields(draft, set) {
+  const labels = TYPES[draft.type];
+  const line = (label, name, more) => input(label, draft[name], set(name), {id: `edit-${name}`, ...more});
+  const value = label => (draft.type === 'zset' ? line(label, 'value', {required: true}) : h('label', null, label, h('textarea', {
+    id: 'edit-value', rows: 8, spellcheck: false, value: draft.value, placeholder: draft.type === 'stream' ? t('name = value') : '',
+    onInput: e => set('value')(e.target.value),
+  })));
+  const escapes = hint(t('Write any byte as {escape}.', {escape: '\\xHH'}));
+  const element = () => [labels.named && line(labels.name, 'name'), labels.value && value(labels.value), escapes];
+  const which = () => (draft.type !== 'string' || draft.name !== '0') && h('p', {class: 'clamp'}, `${labels.name}: `, data(draft.name));
+  switch (draft.action) {
+    case 'create': return [line(t('Key'), 'key', {required: true}),
+      select(t('Type'), draft.type, set('type'), Object.keys(TYPES).map(type => [type, type]), 'edit-type'), element()];
+    case 'add': return element();
+    case 'replace': return [which(), value(labels.value ?? labels.name), escapes];
+    case 'remove': return which();
+    case 'expire': return line(t('Seconds; empty for no expiry'), 'seconds', {type: 'number', min: 1});
+    case 'rename': return line(t('New name'), 'name', {required: true});
+    default: return h('p', null, t('The key and its whole value are deleted. This cannot be undone.'));
+  }
+}
+
+function Edit({request, close}) {
+  const [draft, setDraft] = useState({name: '', value: '', ...request, ...(request.type === 'set' && {value: request.name})});
+  const saving = useAction();
+  const destroys = ['remove', 'delete'].includes(draft.action);
+  const save = () => saving.run(async () => {
+    const {sent} = await post('api/keys/edit', draft);
+    const key = draft.action === 'rename' ? draft.name : draft.key;
+    close({sent, at: Date.now(), key: draft.action === 'delete' ? null : key});
+  });
+  return form(save, {class: 'operating'},
+    draft.action !== 'create' && h('p', {class: 'clamp'}, `${t('Key')}: `, data(draft.key)),
+    fields(draft, name => text => setDraft(before => ({...before, [name]: text}))),
+    hint(t('Goes to the master {node}, database {db}.', {node: draft.node, db: draft.db || 0})),
+    problem(saving.error),
+    h('div', {class: 'buttons'},
+      h('button', {type: 'button', id: 'edit-cancel', autofocus: destroys, onClick: () => close()}, t('Cancel')),
+      h('button', {id: 'edit-save', class: destroys ? 'harm' : ''}, destroys ? TITLES[draft.action] : t('Save'))));
+}
+
+/** Resolves to the command sent and the key's name afterwards (null if deleted); to undefined if cancelled. */
+export const edit = request => modal('edit', TITLES[request.action], close => h(Edit, {request, close}));

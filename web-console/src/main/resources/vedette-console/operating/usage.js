@@ -1,0 +1,81 @@
+// What keys take: by prefix, by type, and the largest. The figures grow while the scan goes on.
+import {t} from '../i18n.js';
+import {may} from '../session.js';
+import {bytes, count} from '../words.js';
+import {keysHref} from './family.js';
+import {badge, data, hint, panel, percent, scanStatus, share, table, timeToLive} from './parts.js';
+import {useScan} from './requests.js';
+
+const {h} = window.preact;
+
+const SHOWN_MAX = 15;
+/** Where every key has a prefix of its own, the smaller half is dropped at this many. */
+const PREFIXES_MAX = 10000;
+
+const largestFirst = (rows, limit) => [...rows].sort((a, b) => b.bytes - a.bytes).slice(0, limit);
+
+function addSum(sums, id, row) {
+  const {keys = 0, bytes: size = 0, expiring = 0} = sums.get(id) ?? {};
+  sums.set(id, {...row, id, keys: keys + row.keys, bytes: size + row.bytes, expiring: expiring + row.expiring});
+}
+
+const start = () => ({keys: 0, bytes: 0, types: new Map(), prefixes: new Map(), topPrefixes: [], largest: []});
+
+function add(usage, step, {db}) {
+  for (const type of step.types) {
+    addSum(usage.types, type.name, type);
+    usage.keys += type.keys;
+    usage.bytes += type.bytes;
+  }
+  step.prefixes.forEach(row => addSum(usage.prefixes, `${db} ${row.name}`, {...row, db}));
+  if (usage.prefixes.size > PREFIXES_MAX) {
+    usage.prefixes = new Map(largestFirst(usage.prefixes.values(), PREFIXES_MAX / 2).map(row => [row.id, row]));
+  }
+  usage.topPrefixes = largestFirst(usage.prefixes.values(), SHOWN_MAX);
+  const unseen = step.largest.filter(row => !usage.largest.some(seen => seen.db === db && seen.key === row.key));
+  usage.largest = largestFirst([...usage.largest, ...unseen.map(row => ({...row, db}))], SHOWN_MAX);
+}
+
+/** place: the prefix and separator, and whatever else links to the keys page should keep. */
+export function Usage({id, reader, databases, place = {}, children}) {
+  const {prefix, separator} = place;
+  const scan = useScan('api/keys/usage', databases.map(({db}) => ({node: reader, db, prefix, separator})), start, add);
+  const usage = scan.result;
+  const link = (row, text, to) => [h('a', {href: keysHref(id, {...place, db: row.db, ...to})}, text),
+    databases.length > 1 && [' ', badge('off', `db${row.db}`)]];
+  const prefixLink = row => (row.name ? link(row, data(row.name), {view: 'usage', prefix: row.name})
+    : link(row, t('keys without a further prefix'), {view: ''}));
+  const keyLink = row => link(row, data(row.key), {view: '', key: row.key});
+  const sumColumns = [
+    [t('Keys'), row => count(row.keys), 'num'],
+    [t('Expiring'), row => percent(row.expiring / row.keys), 'num'],
+    [t('Memory'), row => bytes(row.bytes), 'num'],
+    [t('Share'), row => share(row.bytes / usage.bytes), 'num'],
+  ];
+  const types = largestFirst(usage.types.values());
+  const culprit = (label, row, name) => row && h('div', null, h('dt', null, label),
+    h('dd', null, name(row), h('div', {class: 'hint'}, `${bytes(row.bytes)} · ${percent(row.bytes / usage.bytes)}`)));
+  const totals = {keys: count(usage.keys), size: bytes(usage.bytes), node: reader, all: count(databases.reduce((sum, db) => sum + db.keys, 0))};
+  const none = scan.complete ? t('No keys.') : '…';
+  return [
+    panel('blame', t('What takes the memory'),
+      h('dl', {class: 'factlist culprits'},
+        culprit(t('Largest prefix'), usage.topPrefixes[0], prefixLink),
+        culprit(t('Largest key'), usage.largest[0], keyLink),
+        culprit(t('Largest type'), types[0], row => data(row.name))),
+      !may('operator') && hint(t('Only operators see the names of prefixes and keys.')),
+      scanStatus(scan, scan.complete ? t('Keys: {keys}, together {size}. Measured at {node}.', totals)
+        : t('A sample so far: {keys} keys, together {size}. {node} has {all} keys in all.', totals))),
+    h('div', {class: 'halves'},
+      h('div', {class: 'stack'},
+        may('operator') && panel('prefixes', t('By prefix'), table('by-prefix', usage.topPrefixes, [[t('Prefix'), prefixLink, 'lead'], ...sumColumns], none)),
+        panel('types', t('By type'), table('by-type', types, [[t('Type'), row => data(row.name), 'lead'], ...sumColumns], none)),
+        children),
+      may('operator') && panel('largest', t('Largest keys'), table('largest-keys', usage.largest, [
+        [t('Key'), keyLink, 'lead'],
+        [t('Type'), row => row.type, 'num'],
+        [t('Time to live'), row => timeToLive(row.ttl), 'num'],
+        [t('Memory'), row => bytes(row.bytes), 'num'],
+      ], none))),
+  ];
+}
