@@ -159,7 +159,7 @@ public final class VedetteFamily implements Family {
         NodeLog its = logOf(node, config.getString("loglevel"));
         Vertx vertx = NodeVertx.start(1, its);
         ServerNode server = ServerNode.of(vertx, config, its, status -> ended(node, status, vertx));
-        Running running = new Running(() -> server.shutdown("").eventually(vertx::close));
+        Running running = new Running(() -> thenClose(server.shutdown(""), vertx));
         server.start()
                 .onSuccess(serves -> member.future().onSuccess(server::joined))
                 .onFailure(cause -> running.end = failed(node, cause));
@@ -176,11 +176,18 @@ public final class VedetteFamily implements Family {
         Vertx vertx = NodeVertx.start(1, its);
         SentinelNode sentinel =
                 new SentinelNode(vertx, config, node.config(), its, status -> ended(node, status, vertx));
-        Running running = new Running(() -> sentinel.shutdown().eventually(vertx::close));
+        Running running = new Running(() -> thenClose(sentinel.shutdown(), vertx));
         sentinel.start()
                 .onSuccess(watches -> member.future().onSuccess(sentinel::joined))
                 .onFailure(cause -> running.end = failed(node, cause));
         return running;
+    }
+
+    /** Not {@code eventually}: its result would be delivered on the event loop that has just been closed. */
+    private static Future<Void> thenClose(Future<Void> shutdown, Vertx vertx) {
+        Promise<Void> closed = Promise.promise();
+        shutdown.onComplete(stopped -> vertx.close().onComplete(done -> closed.handle(stopped)));
+        return closed.future();
     }
 
     private Running startConsole(Node node) {
