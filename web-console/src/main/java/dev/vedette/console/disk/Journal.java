@@ -1,0 +1,109 @@
+package dev.vedette.console.disk;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Entries that are kept for a limited time, in files {@code NAME-START.jsonl}. Each file covers a quarter of that time
+ * and is deleted as a whole. A disk that fails is logged, and the console goes on without it.
+ *
+ * <p>Owned by the console's event loop, except for {@link #replay}.
+ */
+public final class Journal {
+
+    private static final int SEGMENTS = 4;
+    private static final int PENDING_MAX = 100;
+
+    private final Vertx vertx;
+    private final Path directory;
+    private final String name;
+    private final long keepMillis;
+    private final System.Logger log;
+    private int pending;
+    private boolean failing;
+
+    public Journal(Vertx vertx, Path directory, String name, long keepMillis, System.Logger log) {
+        this.vertx = vertx;
+        this.directory = directory;
+        this.name = name;
+        this.keepMillis = keepMillis;
+        this.log = log;
+    }
+
+    /** Hands over all entries, oldest first; some may have expired. Blocks, and must end before the first append. */
+    public void replay(Consumer<JsonObject> reader) {
+        try {
+            for (Path file : segments().values()) {
+                int damaged = new JsonLines(file).read(Long.MAX_VALUE, reader);
+                if (damaged > 0) {
+                    log.log(System.Logger.Level.WARNING, "Console skips " + damaged + " damaged lines of " + file);
+                }
+            }
+        } catch (IOException e) {
+            failed(e.toString());
+        }
+    }
+
+    /** Completes when the entry is written or given up. */
+    public Future<Void> append(long atMillis, JsonObject entry) {
+        if (pending >= PENDING_MAX) {
+            failed("the disk does not keep up");
+            return Future.succeededFuture();
+        }
+        pending++;
+        return vertx.executeBlocking(() -> write(atMillis, entry)).transform(done -> {
+            pending--;
+            if (done.failed()) {
+                failed(done.cause().toString());
+            } else {
+                failing = false;
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    private Path write(long atMillis, JsonObject entry) throws IOException {
+        long start = atMillis - atMillis % (keepMillis / SEGMENTS);
+        Path file = directory.resolve(name + "-" + start + ".jsonl");
+        if (!Files.exists(file)) {
+            for (Path expired : segments().headMap(start - keepMillis).values()) {
+                Files.deleteIfExists(expired);
+            }
+        }
+        new JsonLines(file).append(entry, false);
+        return file;
+    }
+
+    private NavigableMap<Long, Path> segments() throws IOException {
+        NavigableMap<Long, Path> segments = new TreeMap<>();
+        Pattern own = Pattern.compile(Pattern.quote(name) + "-(\\d{1,18})\\.jsonl");
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+                for (Path file : files) {
+                    Matcher found = own.matcher(String.valueOf(file.getFileName()));
+                    if (found.matches()) {
+                        segments.put(Long.parseLong(found.group(1)), file);
+                    }
+                }
+            }
+        }
+        return segments;
+    }
+
+    private void failed(String reason) {
+        if (!failing) {
+            failing = true;
+            log.log(System.Logger.Level.WARNING, "Console cannot keep " + name + " in " + directory + ": " + reason);
+        }
+    }
+}

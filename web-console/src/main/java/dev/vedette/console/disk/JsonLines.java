@@ -1,0 +1,69 @@
+package dev.vedette.console.disk;
+
+import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** A file with a JSON object on each line. A line torn by a crash or a full disk costs only itself. All methods block. */
+public record JsonLines(Path path) {
+
+    /** Creates a file that only its owner may read, and its directory, unless it exists. */
+    public static void createPrivate(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+    }
+
+    /**
+     * Opens the file anew each time, so it may be rotated by renaming.
+     *
+     * @param sync whether to wait until the line is on disk
+     */
+    public void append(JsonObject entry, boolean sync) throws IOException {
+        createPrivate(path);
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), sync ? "rwd" : "rw")) {
+            file.seek(Math.max(0, file.length() - 1));
+            boolean torn = file.length() > 0 && file.read() != '\n';
+            file.write(((torn ? "\n" : "") + entry.encode() + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /**
+     * Hands over the entries in the last {@code bytesMax} bytes, oldest first.
+     *
+     * @param reader may throw at an entry of the wrong shape
+     * @return the number of damaged lines that were skipped
+     */
+    public int read(long bytesMax, Consumer<JsonObject> reader) throws IOException {
+        if (!Files.isRegularFile(path)) {
+            return 0;
+        }
+        int damaged = 0;
+        try (InputStream in = Files.newInputStream(path);
+                BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
+            long excess = Files.size(path) - bytesMax;
+            if (excess > 0) {
+                in.skipNBytes(excess - 1);
+                lines.readLine();
+            }
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                try {
+                    reader.accept(new JsonObject(line));
+                } catch (RuntimeException malformed) {
+                    damaged++;
+                }
+            }
+        }
+        return damaged;
+    }
+}
