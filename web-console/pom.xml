@@ -14,6 +14,7 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-oauth2</artifactId><version>5.1.6</version></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-health-check</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
 
@@ -21,7 +22,6 @@
          the page's URLs too: PageTest fails when the two differ. -->
     <!-- Not 10.28.0: rendering the keyed list R E after S C M X R K, it loses E. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.27.2</version><scope>runtime</scope></dependency>
-    <dependency><groupId>org.webjars.npm</groupId><artifactId>d3-hierarchy</artifactId><version>3.1.2</version><scope>runtime</scope></dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><version>4.5.1</version><scope>runtime</scope>
       <!-- Already inside chart.umd.js. -->

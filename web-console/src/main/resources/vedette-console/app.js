@@ -1,149 +1,139 @@
-// The page: headline, navigation and the chosen view.
-import {live, now, onChange, start} from './live.js';
-import {ago, clock} from './words.js';
-import {Topology} from './topology.js';
-import {FailoverCard} from './failover.js';
-import {NodeTable} from './nodes.js';
-import {Info} from './info.js';
+// The frame of the page: navigation, headline and the chosen view.
+import {watchAlerts} from './alerts.js';
+import {Audit} from './audit.js';
 import {Charts} from './charts.js';
-import {Shell} from './shell.js';
 import {Events} from './events.js';
-import {go, route} from './route.js';
-import {may} from './session.js';
+import {Headline, setTitle} from './headline.js';
+import {History} from './history.js';
+import {language, switchLanguage, t} from './i18n.js';
+import {Info} from './info.js';
+import {onShortcut, showShortcuts} from './keyboard.js';
+import {live, onChange, start} from './live.js';
+import {Account, Login} from './login.js';
 import {PAGES} from './operating/pages.js';
+import {Overview} from './overview.js';
+import {go, route} from './route.js';
+import {hasRole, may, session} from './session.js';
+import {Shell} from './shell.js';
+import {Users} from './users.js';
+import {USER_ROLE} from './words.js';
 
 const {h, render} = window.preact;
-const {useEffect, useState} = window.preactHooks;
+const {useErrorBoundary} = window.preactHooks;
 
+/** Figures are redrawn this often at most; a change of the headline or of a failover is drawn at once. */
+const REDRAW_MILLIS = 950;
+/** With more nodes than this they are redrawn half as often, to keep a tab cheap. */
+const FEW_NODES = 15;
+const THEMES = {
+  auto: {sign: '◐', name: t('Colours: as the system'), next: 'light'},
+  light: {sign: '☀', name: t('Colours: light'), next: 'dark'},
+  dark: {sign: '☾', name: t('Colours: dark'), next: 'auto'},
+};
+
+const ofNode = (view, component) => ({state, path}) => h(component, {state, chosen: path[0] || '', onChoose: id => go(view, id)});
+
+/** Views with a name are in the navigation. One that is about the console itself stays when it is read-only. */
 const VIEWS = [
-  ['overview', 'Overview'],
-  ['charts', 'Charts'],
-  ['info', 'INFO'],
-  ['events', 'Events'],
-  ['shell', 'Shell'],
+  {id: 'overview', name: t('Overview'), component: Overview},
+  {id: 'charts', name: t('Charts'), component: Charts},
+  {id: 'history', name: t('History'), component: History},
+  {id: 'events', name: t('Events'), component: Events},
+  {id: 'info', name: 'INFO', component: ofNode('info', Info)},
+  ...PAGES.map(page => ({...page, name: page.name && t(page.name)})),
+  {id: 'shell', name: t('Shell'), role: 'operator', component: ofNode('shell', Shell)},
+  {id: 'audit', name: t('Audit'), role: 'administrator', ofConsole: true, component: Audit},
+  ...session.logins ? [
+    {id: 'users', name: t('Users'), role: 'administrator', ofConsole: true, component: Users},
+    {id: 'login', component: Login},
+  ] : [],
 ];
-const ICON = {ok: '✓', info: 'i', warn: '!', alert: '!!', off: '–'};
-const SIGN = {alert: '🔴 ', warn: '🟠 ', off: '⚫ '};
-/** Conditions that stand open below the headline; the others are a click away. */
-const OTHERS_MAX = 3;
 
-function useTheme() {
-  const [theme, setTheme] = useState(() => localStorage.getItem('theme') || 'auto');
-  useEffect(() => {
-    document.documentElement.dataset.theme = theme;
-    localStorage.setItem('theme', theme);
-  }, [theme]);
-  return [theme, () => setTheme({auto: 'light', light: 'dark', dark: 'auto'}[theme])];
+const allowed = ({role = 'viewer', ofConsole}) => (ofConsole ? hasRole(role) : may(role));
+
+let theme = localStorage.getItem('theme') in THEMES ? localStorage.getItem('theme') : 'auto';
+let address = route();
+
+function nextTheme() {
+  theme = THEMES[theme].next;
+  localStorage.setItem('theme', theme);
+  document.documentElement.dataset.theme = theme;
+  draw();
 }
 
-function Connection() {
-  const text = {
-    live: 'Live',
-    connecting: 'Connecting…',
-    lost: `Not connected to the console; last word at ${clock(live.lastHeard + live.skew)}`,
-  }[live.connection];
-  return h('span', {class: `connection ${live.connection}`, role: 'status', id: 'connection'},
-    h('span', {class: 'dot', 'aria-hidden': 'true'}), text);
+function Header() {
+  const connection = {live: t('Live'), connecting: t('Connecting…'), lost: t('Not connected')}[live.connection];
+  const tool = (id, label, onClick, sign) => h('button', {id, class: 'plain', title: label, 'aria-label': label, onClick}, sign);
+  return h('header', null,
+    h('span', {class: 'brand'}, h('img', {src: 'icon.svg', alt: '', width: 26, height: 26}), 'Vedette'),
+    h('nav', {'aria-label': t('Views')}, VIEWS.filter(view => view.name && allowed(view)).map(({id, name}) =>
+      h('a', {href: `#${id}`, 'aria-current': id === address.view ? 'page' : undefined, key: id}, name))),
+    h('div', {class: 'tools'},
+      session.role && h('span', {class: `connection ${live.connection}`, role: 'status', id: 'connection'},
+        h('span', {class: 'dot', 'aria-hidden': 'true'}), connection),
+      tool('language', language === 'zh' ? 'English' : '中文', switchLanguage, language === 'zh' ? 'EN' : '中文'),
+      tool('theme', THEMES[theme].name, nextTheme, THEMES[theme].sign),
+      tool('help', t('Keyboard shortcuts'), showShortcuts, '?'),
+      h(Account)));
 }
 
-/** What the console said last is no news once it is gone. */
-function present(headline) {
-  if (live.connection !== 'lost') return headline;
-  return {
-    level: 'off',
-    title: 'Not connected to the console',
-    detail: live.state.version < 0 ? 'It does not answer.' : `What is shown is from ${clock(live.lastHeard + live.skew)}.`,
-    advice: 'The page connects again by itself as soon as the console is there.',
-    others: [],
-    news: '',
-  };
+const deadEnd = text => h('section', {class: 'panel', id: 'dead-end'}, h('p', null, text, ' ', h('a', {href: '#overview'}, t('Overview'))));
+
+/** A view that fails must not freeze the headline above it. */
+function View() {
+  const [failure] = useErrorBoundary(error => console.error(error));
+  const view = VIEWS.find(({id}) => id === address.view);
+  if (!session.role) return h(Login);
+  if (failure) return deadEnd(t('This view failed: {reason}', {reason: failure.message}));
+  if (!view) return deadEnd(t('There is no such page.'));
+  if (live.state.version < 0) return h('p', {class: 'loading'}, t('Waiting for the console…'));
+  if (allowed(view)) return h(view.component, {state: live.state, path: address.path, query: address.query});
+  return deadEnd(hasRole(view.role) ? t('This console is read-only.') : t('This page needs the role {role}.', {role: USER_ROLE[view.role]}));
 }
 
-/** Set at once: a hidden page draws nothing. */
-function setTitle() {
-  const headline = present(live.state.headline);
-  document.title = headline ? `${SIGN[headline.level] || ''}${headline.title} · Vedette` : 'Vedette';
+function skipToContent(event) {
+  event.preventDefault();
+  document.getElementById('main').focus();
 }
 
-function Others({conditions}) {
-  return h('ul', {class: 'others', id: 'conditions'}, conditions.map(c =>
-    h('li', {class: c.level, key: c.code + c.nodes, 'data-code': c.code},
-      h('b', null, c.title), ' ', c.detail, ' ', h('span', {class: 'advice'}, c.advice))));
+function draw() {
+  render(h('div', {class: live.connection === 'lost' ? 'page stale' : 'page'},
+    h('a', {class: 'skip', href: '#overview', onClick: skipToContent}, t('Skip to content')),
+    h(Header),
+    h(Headline, {state: live.state, brief: address.view !== 'overview' || innerWidth < 700}),
+    h('main', {id: 'main', tabIndex: -1}, h(View, {key: address.view}))), root);
 }
 
-function Headline({headline: told, failovers}) {
-  const headline = present(told);
-  if (!headline) return null;
-  const running = headline.level !== 'off' && failovers.find(f => f.running);
-  const open = headline.others.slice(0, OTHERS_MAX);
-  const more = headline.others.slice(OTHERS_MAX);
-  return h('section', {class: `headline ${headline.level}`, id: 'headline'},
-    h('span', {class: 'sign', 'aria-hidden': 'true'}, ICON[headline.level]),
-    h('div', null,
-      h('h1', {role: 'status'}, headline.title),
-      h('p', null, headline.detail, headline.advice && ' ', headline.advice && h('span', {class: 'advice'}, headline.advice)),
-      headline.news && h('p', {class: 'news'}, headline.news),
-      open.length > 0 && h(Others, {conditions: open}),
-      more.length > 0 && h('details', null, h('summary', null, `${more.length} more`), h(Others, {conditions: more}))),
-    running && h('span', {class: 'since', 'aria-hidden': 'true'}, ago(now() - running.started)));
-}
-
-function App() {
-  const [, redraw] = useState(0);
-  const [{view: asked, path, query}, setRoute] = useState(route);
-  const page = PAGES.find(p => p.id === asked && may(p.role || 'viewer'));
-  const view = page || VIEWS.some(([id]) => id === asked) ? asked : 'overview';
-  const node = path[0] || '';
-  const [theme, nextTheme] = useTheme();
-  useEffect(() => {
-    let asked = false;
-    const off = onChange(() => {
-      setTitle();
-      if (!asked) {
-        asked = true;
-        requestAnimationFrame(() => {
-          asked = false;
-          redraw(n => n + 1);
-        });
-      }
-    });
-    const onHash = () => setRoute(route());
-    addEventListener('hashchange', onHash);
-    return () => {
-      off();
-      removeEventListener('hashchange', onHash);
-    };
-  }, []);
-  const state = live.state;
-  const views = VIEWS.filter(([id]) => id !== 'shell' || !state.readOnly)
-    .concat(PAGES.filter(p => p.name && may(p.role || 'viewer')).map(p => [p.id, p.name]));
-  return h('div', {class: live.connection === 'lost' ? 'page stale' : 'page'},
-    h('a', {class: 'skip', href: '#overview', onClick: e => {
-      e.preventDefault();
-      document.getElementById('main').focus();
-    }}, 'Skip to content'),
-    h('header', null,
-      h('span', {class: 'brand'}, h('img', {src: 'icon.svg', alt: '', width: 26, height: 26}), 'Vedette'),
-      h('nav', {'aria-label': 'Views'},
-        views.map(([id, name]) =>
-          h('a', {href: `#${id}`, 'aria-current': id === view ? 'page' : undefined, key: id}, name))),
-      h(Connection),
-      h('button', {class: 'plain', onClick: nextTheme, title: 'Change colours', 'aria-label': `Colours: ${theme}`},
-        {auto: '◐', light: '☀', dark: '☾'}[theme])),
-    h(Headline, state),
-    h('main', {id: 'main', tabIndex: -1},
-      page && h(page.component, {state, path, query}),
-      view === 'overview' && h('div', {class: 'overview'},
-        h(Topology, {state, onOpen: id => go('info', id)}),
-        h(FailoverCard, {state}),
-        h(NodeTable, {state, onOpen: id => go('info', id)})),
-      view === 'charts' && h(Charts, {state, theme}),
-      view === 'info' && h(Info, {state, chosen: node, onChoose: id => go('info', id)}),
-      view === 'events' && h(Events, {state}),
-      view === 'shell' && !state.readOnly && h(Shell, {state, chosen: node, onChoose: id => go('shell', id)})));
+function followState() {
+  let drawnAt = 0;
+  let drawn = [];
+  onChange(() => {
+    setTitle();
+    const urgent = [live.connection, live.state.headline?.title, live.state.families, live.state.events];
+    const pause = live.state.nodes.size > FEW_NODES ? 2 * REDRAW_MILLIS : REDRAW_MILLIS;
+    if (!document.hidden && (performance.now() - drawnAt >= pause || urgent.some((part, i) => part !== drawn[i]))) {
+      drawnAt = performance.now();
+      drawn = urgent;
+      draw();
+    }
+  });
 }
 
 const root = document.getElementById('app');
 root.textContent = '';
-render(h(App), root);
-start();
+document.documentElement.dataset.theme = theme;
+addEventListener('keydown', onShortcut);
+addEventListener('hashchange', () => {
+  const before = address.view;
+  address = route();
+  draw();
+  if (address.view !== before) scrollTo(0, 0);
+});
+draw();
+if (session.role) {
+  followState();
+  watchAlerts();
+  start();
+} else {
+  document.title = `⚫ ${t('Log in')} · Vedette`;
+}

@@ -1,91 +1,116 @@
-// The latest ten minutes of every server: commands per second, memory, replication offset.
+// The figures of the servers over ten minutes, an hour or a day: #charts/SPAN/FAMILY.
+import {alerts} from './alerts.js';
+import {get} from './api.js';
+import {LineChart} from './chart.js';
+import {t} from './i18n.js';
 import {now} from './live.js';
-import {bytes, clock, count} from './words.js';
+import {go, href} from './route.js';
+import {ago, bytes, count} from './words.js';
 
 const {h} = window.preact;
-const {useEffect, useRef} = window.preactHooks;
+const {useEffect, useMemo, useState} = window.preactHooks;
 
-const SPAN_MILLIS = 600_000;
-/** A longer pause between samples is drawn as a gap. */
-const GAP_MILLIS = 5000;
-// Okabe and Ito's colours, told apart by most eyes; further nodes repeat them in dashes.
-const COLOURS = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9', '#d55e00', '#8a7f00', '#7a7a7a'];
-const CHARTS = [
-  ['ops', 'Commands per second', 1, count],
-  ['memory', 'Memory', 2, bytes],
-  ['offset', 'Replication offset', 3, n => (n >= 1e6 ? bytes(n) : count(Math.round(n)))],
+const SPANS = [
+  {id: 'minutes', name: t('10 minutes'), seconds: 600, tickMillis: 120_000, refreshMillis: 8000},
+  {id: 'hour', name: t('1 hour'), seconds: 3600, tickMillis: 600_000, refreshMillis: 10_000},
+  {id: 'day', name: t('24 hours'), seconds: 86_400, tickMillis: 4 * 3600_000, refreshMillis: 30_000},
 ];
+const CHARTS = [
+  {id: 'ops', title: t('Commands per second'), format: count, fromZero: true},
+  {id: 'memory', title: t('Memory'), format: bytes, fromZero: true},
+  {id: 'lag', title: t('Replication lag'), format: bytes, fromZero: true},
+  {id: 'clients', title: t('Clients'), format: count, fromZero: true},
+  {id: 'keys', title: t('Keys'), format: count, fromZero: true},
+  {id: 'offset', title: t('Replication offset'), format: count, fromZero: false},
+];
+// Okabe and Ito's colours, told apart by most eyes.
+const COLOURS = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9'];
+const GREY = '#8a8f9f';
+const DARK = matchMedia('(prefers-color-scheme: dark)');
 
-function colour(name) {
-  const probe = document.createElement('span');
-  probe.className = `probe-${name}`;
-  document.body.append(probe);
-  const value = getComputedStyle(probe).color;
-  probe.remove();
-  return value;
+/** The rows of a span, kept current by asking for the new ones only. */
+function useRows(span) {
+  const [history, setHistory] = useState({rows: [], columns: [], step: 0});
+  useEffect(() => {
+    const ended = new AbortController();
+    let rows = [];
+    let timer;
+    const load = async () => {
+      try {
+        for (let more = !document.hidden; more;) {
+          const from = rows.at(-1)?.at ?? 0;
+          const page = await get('api/history', {seconds: span.seconds, from}, ended.signal);
+          rows = [...rows.filter(row => row.at < from && row.at > now() - span.seconds * 1000), ...page.rows];
+          more = page.more;
+          if (!more) setHistory({...page, rows});
+        }
+      } catch (error) {
+        setHistory(old => ({...old, problem: error.message}));
+      }
+      if (!ended.signal.aborted) timer = setTimeout(load, document.hidden || rows.length < 2 ? 2000 : span.refreshMillis);
+    };
+    load();
+    return () => {
+      ended.abort();
+      clearTimeout(timer);
+    };
+  }, []);
+  return history;
 }
 
-/** Samples as points, with a hole wherever the node was silent. */
-function points(samples, column) {
-  const out = [];
-  let last = 0;
-  for (const sample of samples) {
-    if (last && sample[0] - last > GAP_MILLIS) out.push({x: last + 1, y: NaN});
-    out.push({x: sample[0], y: sample[column]});
-    last = sample[0];
-  }
-  return out;
-}
-
-function Chart({title, column, format, ids, state, theme}) {
-  const canvas = useRef(null);
-  const chart = useRef(null);
-  useEffect(() => {
-    const text = colour('text');
-    const line = colour('line');
-    chart.current = new window.Chart(canvas.current, {
-      type: 'line',
-      data: {datasets: []},
-      options: {
-        animation: false, responsive: true, maintainAspectRatio: false, parsing: false, normalized: true,
-        interaction: {mode: 'nearest', axis: 'x', intersect: false},
-        elements: {point: {radius: 0}, line: {borderWidth: 2}},
-        scales: {
-          x: {type: 'linear', ticks: {color: text, maxTicksLimit: 7, maxRotation: 0, callback: v => clock(v)}, grid: {color: line}},
-          y: {beginAtZero: column === 1, ticks: {color: text, maxTicksLimit: 6, callback: v => format(v)}, grid: {color: line}},
-        },
-        plugins: {
-          legend: {labels: {color: text, boxWidth: 18, boxHeight: 2}},
-          tooltip: {callbacks: {title: items => clock(items[0].parsed.x), label: item => `${item.dataset.label}: ${format(item.parsed.y)}`}},
-        },
-      },
-    });
-    return () => chart.current.destroy();
-  }, [theme]);
-  useEffect(() => {
-    const c = chart.current;
-    const end = now();
-    c.options.scales.x.min = end - SPAN_MILLIS;
-    c.options.scales.x.max = end;
-    const old = new Map(c.data.datasets.map(d => [d.label, d]));
-    c.data.datasets = ids.map((id, i) => Object.assign(old.get(id) || {label: id}, {
-      data: points(state.samples.get(id) || [], column),
-      borderColor: COLOURS[i % COLOURS.length], backgroundColor: COLOURS[i % COLOURS.length],
-      borderDash: i < COLOURS.length ? [] : [6, 4], spanGaps: false,
-    }));
-    c.update('none');
+/** The highest figure among some servers in each row, with a hole where there is none. */
+function line({rows, step}, column, ids, label, colour) {
+  const values = rows.map(row => ids.reduce((highest, id) => Math.max(highest, row.nodes[id]?.[column] ?? -1), -1));
+  const data = [];
+  rows.forEach(({at}, i) => {
+    if (values[i] < 0) return;
+    data.push({x: at, y: values[i]});
+    if (!(values[i + 1] >= 0 && rows[i + 1].at - at <= 2 * step)) data.push({x: at + step - 2, y: values[i]}, {x: at + step - 1, y: NaN});
   });
-  const latest = ids.map(id => {
-    const samples = state.samples.get(id) || [];
-    return `${id} ${samples.length ? format(samples[samples.length - 1][column]) : 'none'}`;
-  }).join(', ');
-  return h('section', {class: 'panel chart'},
-    h('h2', null, title),
-    h('div', {class: 'canvas'}, h('canvas', {ref: canvas, role: 'img', 'aria-label': `${title} over ten minutes. Now: ${latest}`})));
+  return {label, colour, data, latest: rows.at(-1).at > now() - 3 * step ? values.at(-1) : -1};
 }
 
-export function Charts({state, theme}) {
-  const ids = [...state.nodes.values()].filter(n => n.role !== 'sentinel' && n.via !== 'mention').map(n => n.id);
-  return h('div', {class: 'charts'}, CHARTS.map(([id, title, column, format]) =>
-    h(Chart, {key: id, title, column, format, ids, state, theme})));
+/** A line each for the servers with the highest peaks, and a grey one for all others. */
+function lines(history, column, ids, label) {
+  const peaks = new Map(ids.map(id => [id, history.rows.reduce((peak, row) => Math.max(peak, row.nodes[id]?.[column] ?? -1), -1)]));
+  const ranked = ids.filter(id => peaks.get(id) >= 0).sort((a, b) => peaks.get(b) - peaks.get(a));
+  const named = ranked.slice(0, COLOURS.length).sort();
+  const rest = ranked.slice(COLOURS.length);
+  // Where there are colours enough, a server has the same one in every chart.
+  const palette = ids.length <= COLOURS.length ? ids : named;
+  return [
+    ...named.map(id => line(history, column, [id], label(id), COLOURS[palette.indexOf(id)])),
+    ...rest.length ? [line(history, column, rest, rest.length === 1 ? label(rest[0]) : t('highest of {n} others', {n: rest.length}), GREY)] : [],
+  ];
+}
+
+function Grid({span, family, families}) {
+  const history = useRows(span);
+  const colours = document.documentElement.dataset.theme + DARK.matches;
+  return useMemo(() => {
+    const to = now();
+    const from = to - span.seconds * 1000;
+    const wanted = id => !family || family.members.includes(id);
+    const ids = [...new Set(history.rows.flatMap(row => Object.keys(row.nodes)))].filter(wanted).sort();
+    const label = id => [id, families.find(f => f.guarded && f.members.includes(id))?.name].filter(Boolean).join(' · ');
+    const marks = alerts.filter(alert => alert.kind === 'failover' && alert.since >= from && alert.nodes.some(wanted)).map(alert => alert.since);
+    return h('div', null,
+      history.problem && h('p', {class: 'notice'}, history.problem),
+      h('div', {class: 'charts'}, CHARTS.map(chart => h(LineChart,
+        {...chart, key: chart.id + colours, lines: lines(history, history.columns.indexOf(chart.id), ids, label), marks, from, to, tickMillis: span.tickMillis}))),
+      history.step > 0 && h('p', {class: 'hint'}, t('Each point is the highest value within {time}.', {time: ago(history.step)})));
+  }, [history, family?.members.join(), colours, alerts]);
+}
+
+export function Charts({state, path: [spanId, name]}) {
+  const span = SPANS.find(({id}) => id === spanId) || SPANS[0];
+  const family = state.families.find(f => f.name === name);
+  return [
+    h('div', {class: 'controls'},
+      h('nav', {class: 'spans', 'aria-label': t('Time')}, SPANS.map(each =>
+        h('a', {class: 'chip', href: href('charts', each.id, name), 'aria-current': each === span ? 'true' : undefined}, each.name))),
+      h('label', null, t('Family'), h('select', {id: 'chart-family', value: name || '', onChange: e => go('charts', span.id, e.target.value || undefined)},
+        h('option', {value: ''}, t('All nodes')), state.families.map(f => h('option', {value: f.name, key: f.name}, f.name))))),
+    name && !family ? h('p', {class: 'notice'}, t('No family {name} is known.', {name})) : h(Grid, {key: span.id, span, family, families: state.families}),
+  ];
 }

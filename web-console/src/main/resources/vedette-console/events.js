@@ -1,34 +1,35 @@
-// Everything that the sentinels said and the console saw, latest first.
-import {fineClock} from './words.js';
+// Everything that the sentinels said and the console saw since its start, latest first.
+import {t, told} from './i18n.js';
+import {Table, useSearch} from './table.js';
+import {fineClock, moment} from './words.js';
 
 const {h} = window.preact;
-const {useState} = window.preactHooks;
+const {useMemo, useState} = window.preactHooks;
 
-export function Events({state}) {
-  const [search, setSearch] = useState('');
+const COLUMNS = [
+  {id: 'at', name: t('Time'), kind: 'time', value: e => e.seq,
+    cell: e => h('time', {title: t('By the clock of the sender: {time}', {time: moment(e.sent)})}, fineClock(e.at))},
+  {id: 'source', name: t('From'), value: e => (e.source === 'console' ? t('console') : e.source)},
+  {id: 'type', name: t('Event'), value: e => e.type, cell: e => h('code', {class: 'type'}, e.type)},
+  {id: 'meaning', name: t('What it means'), kind: 'prose', value: e => told(e.meaning)},
+  {id: 'text', name: t('As logged'), kind: 'prose raw', value: e => e.text},
+];
+
+function EventList({events}) {
+  const [searchBox, matches] = useSearch('event-search');
   const [from, setFrom] = useState('all');
-  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  const events = state.events.filter(e =>
-    (from === 'all' || (from === 'console') === (e.source === 'console'))
-    && words.every(w => `${e.source} ${e.type} ${e.text} ${e.meaning}`.toLowerCase().includes(w))).reverse();
-  return h('section', {class: 'panel', 'aria-labelledby': 'events-title'},
+  const rows = events.filter(e =>
+    (from === 'all' || (from === 'console') === (e.source === 'console')) && matches(e.source, e.type, e.text, told(e.meaning))).reverse();
+  return h('section', {class: 'panel'},
     h('div', {class: 'controls'},
-      h('h2', {id: 'events-title'}, 'Events'),
-      h('label', null, 'From', h('select', {value: from, onChange: e => setFrom(e.target.value)},
-        h('option', {value: 'all'}, 'sentinels and console'),
-        h('option', {value: 'sentinels'}, 'sentinels'),
-        h('option', {value: 'console'}, 'what the console saw'))),
-      h('label', {class: 'grow'}, 'Search', h('input', {type: 'search', value: search, onInput: e => setSearch(e.target.value)})),
-      h('span', {class: 'hint', role: 'status'}, `${events.length} events`)),
-    events.length === 0
-      ? h('p', {class: 'hint'}, 'Nothing yet.')
-      : h('div', {class: 'scroll', tabIndex: 0, role: 'region', 'aria-labelledby': 'events-title'},
-        h('table', {id: 'events'},
-          h('thead', null, h('tr', null, ['Time', 'From', 'Event', 'What it means', 'As logged'].map(t => h('th', {scope: 'col', key: t}, t)))),
-          h('tbody', null, events.map(e => h('tr', {key: e.seq},
-            h('td', {class: 'num', title: `sender's clock: ${fineClock(e.sent)}`}, fineClock(e.at)),
-            h('td', null, e.source),
-            h('td', null, h('code', {class: 'type'}, e.type)),
-            h('td', null, e.meaning),
-            h('td', {class: 'raw'}, e.text)))))));
+      h('h2', null, t('Events')),
+      h('label', null, t('From'), h('select', {value: from, onChange: e => setFrom(e.target.value)},
+        h('option', {value: 'all'}, t('sentinels and console')),
+        h('option', {value: 'sentinels'}, t('sentinels')),
+        h('option', {value: 'console'}, t('console')))),
+      searchBox,
+      h('span', {class: 'hint', role: 'status'}, t('{n} events', {n: rows.length}))),
+    h(Table, {id: 'events', label: t('Events'), columns: COLUMNS, rows, empty: events.length ? undefined : t('Nothing yet.'), attributes: e => ({key: e.seq})}));
 }
+
+export const Events = ({state: {events}}) => useMemo(() => h(EventList, {events}), [events]);

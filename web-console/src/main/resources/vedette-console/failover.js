@@ -1,21 +1,22 @@
 // The story of a failover: its steps with their times, and all that was said.
+import {t, told} from './i18n.js';
 import {now} from './live.js';
-import {clock, count, fineClock, seconds} from './words.js';
+import {count, fineClock, moment, seconds} from './words.js';
 
 const {h} = window.preact;
 const {useEffect, useRef, useState} = window.preactHooks;
 
 const STEPS = [
-  ['sdown', 'Suspected', '+sdown', 'A sentinel gets no answer from the master.'],
-  ['odown', 'Agreed', '+odown', 'Enough sentinels agree that it is down.'],
-  ['elected', 'Leader elected', '+elected-leader', 'One sentinel is elected to act.'],
-  ['selected', 'Replica chosen', '+selected-slave', 'The leader picks the best replica.'],
-  ['promoted', 'Promoted', '+promoted-slave', 'The replica has become a master.'],
-  ['switched', 'Announced', '+switch-master', 'Clients are sent to the new master.'],
+  ['sdown', t('Suspected'), '+sdown', t('A sentinel gets no answer from the master.')],
+  ['odown', t('Agreed'), '+odown', t('Enough sentinels agree that it is down.')],
+  ['elected', t('Leader elected'), '+elected-leader', t('One sentinel is elected to act.')],
+  ['selected', t('Replica chosen'), '+selected-slave', t('The leader picks the best replica.')],
+  ['promoted', t('Promoted'), '+promoted-slave', t('The replica has become a master.')],
+  ['switched', t('Announced'), '+switch-master', t('Clients are sent to the new master.')],
 ];
 const PHASE = {
-  suspected: 'suspected', agreed: 'down, agreed', electing: 'electing a leader', promoting: 'promoting a replica',
-  reconfiguring: 'turning the others', done: 'complete', aborted: 'given up', cleared: 'false alarm',
+  suspected: t('suspected'), agreed: t('down, agreed'), electing: t('electing a leader'), promoting: t('promoting a replica'),
+  reconfiguring: t('turning the others'), done: t('complete'), aborted: t('given up'), cleared: t('false alarm'),
 };
 
 function Steps({failover}) {
@@ -31,7 +32,7 @@ function Steps({failover}) {
       h('span', {class: 'bullet', 'aria-hidden': 'true'}, kind === 'past' ? '✓' : kind === 'present' ? '●' : '○'),
       h('span', {class: 'stepname'}, name),
       h('span', {class: 'steptime'}, at === undefined ? (failover.running ? '…' : '–') : `+${seconds(at - failover.started)}`),
-      h('span', {class: 'steptook'}, took ? `took ${seconds(took)}` : ''));
+      h('span', {class: 'steptook'}, took ? t('took {time}', {time: seconds(took)}) : ''));
   }));
 }
 
@@ -42,43 +43,44 @@ function Timeline({failover}) {
     if (follow.current && list.current) list.current.scrollTop = list.current.scrollHeight;
   }, [failover.events.length, failover.number]);
   return h('ol', {
-    class: 'timeline', ref: list, tabIndex: 0, 'aria-label': 'Events of this failover, oldest first',
+    class: 'timeline', ref: list, tabIndex: 0, 'aria-label': t('Events of this failover, oldest first'),
     onScroll: e => { follow.current = e.target.scrollTop + e.target.clientHeight > e.target.scrollHeight - 30; },
   }, failover.events.map(event => h('li', {key: event.seq, class: event.source === 'console' ? 'seen' : 'said', 'data-type': event.type},
     h('time', {title: fineClock(event.at)}, `+${seconds(event.at - failover.started)}`),
     h('div', null,
-      h('p', null, h('code', {class: 'type'}, event.type), ' ', event.meaning),
-      h('p', {class: 'raw'}, event.source === 'console' ? 'seen by the console' : `${event.source}: ${event.text}`)))));
+      h('p', null, h('code', {class: 'type'}, event.type), ' ', told(event.meaning)),
+      h('p', {class: 'raw'}, event.source === 'console' ? t('seen by the console') : `${event.source}: ${event.text}`)))));
 }
 
-export function FailoverCard({state}) {
+export function FailoverCard({failovers}) {
   const [chosen, setChosen] = useState(0);
-  const failovers = state.failovers;
   const failover = failovers.find(f => f.number === chosen) || failovers[0];
   useEffect(() => setChosen(0), [failovers.length && failovers[0].number]);
   if (!failover) {
     return h('section', {class: 'panel failover', id: 'failover'},
-      h('h2', null, 'Failover'),
-      h('p', {class: 'hint'}, 'None that this console knows of. When a master fails, the sentinels go through these steps; each shows up here as it happens:'),
-      h('ol', {class: 'steps'}, STEPS.map(([id, name, event, meaning]) => h('li', {class: 'ahead', key: id},
+      h('h2', null, t('Failover')),
+      h('p', {class: 'hint'}, t('None that this console knows of. When a master fails, the sentinels go through these steps; each shows up here as it happens:')),
+      h('ol', {class: 'steps'}, STEPS.map(([id, name, event, meaning]) => h('li', {class: 'ahead', key: id, title: meaning},
         h('span', {class: 'bullet', 'aria-hidden': 'true'}, '○'), h('span', {class: 'stepname'}, name),
-        h('span', {class: 'explains'}, meaning, ' ', h('code', null, event))))));
+        h('code', null, event)))));
   }
   const total = (failover.milestones.switched || (failover.running ? now() : failover.last)) - failover.started;
   return h('section', {class: 'panel failover', id: 'failover', 'data-phase': failover.phase},
     h('div', {class: 'panelhead'},
-      h('h2', null, `Failover ${failover.number}`),
+      h('h2', null, t('Failover {number}', failover)),
       h('span', {class: `badge ${failover.running ? 'alert' : failover.phase === 'aborted' ? 'alert' : 'ok'}`, id: 'failover-phase'}, PHASE[failover.phase]),
-      failovers.length > 1 && h('select', {'aria-label': 'Which failover', value: failover.number, onChange: e => setChosen(Number(e.target.value))},
-        failovers.map(f => h('option', {value: f.number, key: f.number}, `${f.number}: ${f.master}, ${clock(f.started)}`)))),
+      failovers.length > 1 && h('select', {'aria-label': t('Which failover'), value: failover.number, onChange: e => setChosen(Number(e.target.value))},
+        failovers.map(f => h('option', {value: f.number, key: f.number}, `${f.number}: ${moment(f.started)}`)))),
     h('p', {class: 'story'},
       h('b', null, failover.master), ' · ', h('span', {class: 'old'}, failover.oldMaster), ' → ',
       h('span', {class: 'new'}, failover.newMaster || '?'),
       h('br'),
-      `Began ${clock(failover.started)}: ${failover.cause}. ${failover.milestones.switched ? 'New master after' : 'So far'} `, h('b', {id: 'failover-time'}, seconds(total)),
-      failover.leader && ['; led by sentinel ', h('b', null, failover.leader)], '.',
-      !failover.running && failover.writersMillis >= 0 && [' Nothing could be written for ', h('b', {id: 'failover-writers'}, seconds(failover.writersMillis)), ' at most.'],
-      failover.lostWrites > 0 && h('b', {id: 'failover-lost'}, ` ${count(failover.lostWrites)} writes were lost.`)),
+      t('Began {time}: {cause}.', {time: moment(failover.started), cause: told(failover.cause)}), ' ',
+      h('b', {id: 'failover-time'}, failover.milestones.switched ? t('New master after {time}.', {time: seconds(total)}) : t('So far {time}.', {time: seconds(total)})), ' ',
+      failover.leader && t('Led by sentinel {leader}.', failover), ' ',
+      !failover.running && failover.writersMillis >= 0
+        && h('b', {id: 'failover-writers'}, t('Nothing could be written for {time} at most.', {time: seconds(failover.writersMillis)})), ' ',
+      failover.lostWrites > 0 && h('b', {id: 'failover-lost'}, t('{n} writes were lost.', {n: count(failover.lostWrites)}))),
     h(Steps, {failover}),
     h(Timeline, {failover}));
 }

@@ -31,7 +31,8 @@ const patterns = [...dictionary.keys()].filter(key => key.includes('{')).map(key
     names: parts.filter((_, i) => i % 2 === 1),
     weight: literals.join('').length,
     sentences: sentences(key).length,
-    regex: new RegExp(`^${literals.map(text => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('(.+?)')}$`),
+    // A label such as "Open {node}" must not swallow a whole sentence.
+    regex: new RegExp(`^${literals.map(text => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('(.+?)')}${/\.$|: \{\*?\w+\}$/.test(key) ? '' : '(?<!\\.)'}$`),
   };
 }).filter(pattern => pattern.weight > 0).sort((a, b) => b.weight - a.weight);
 
@@ -67,3 +68,6 @@ export function told(text) {
   if (!cache.has(text)) cache.set(text, translate(sentences(text)));
   return cache.get(text);
 }
+
+/** As told, for "Label: text". */
+export const toldLabelled = text => text.split(/: (.*)/s, 2).map(told).join(language === 'zh' ? '：' : ': ');

@@ -8,11 +8,10 @@ const EMPTY = {
   families: [],
   nodes: new Map(),
   info: new Map(),
-  samples: new Map(),
+  conditions: [],
   failovers: [],
   events: [],
 };
-const SAMPLES_MAX = 600;
 const EVENTS_MAX = 300;
 const FAILOVERS_MAX = 20;
 /** The console says something each second; after this long without a word the connection is taken for dead. */
@@ -46,7 +45,14 @@ function tell() {
   listeners.forEach(listener => listener());
 }
 
+/** The console is gone, or the login has ended. */
+function lose() {
+  live.connection = 'lost';
+  dispatchEvent(new Event('session-doubtful'));
+}
+
 function heard(data) {
+  if (live.connection === 'lost') dispatchEvent(new Event('session-doubtful'));
   live.connection = 'live';
   live.lastHeard = Date.now();
   live.skew = data.now - Date.now();
@@ -63,7 +69,7 @@ function takeFull(data) {
     families: data.families,
     nodes: new Map(data.nodes.map(node => [node.id, node])),
     info: new Map(Object.entries(data.info)),
-    samples: new Map(Object.entries(data.samples)),
+    conditions: data.conditions,
     failovers: data.failovers,
     events: data.events,
   };
@@ -81,14 +87,9 @@ function takeChange(data) {
   (data.nodes || []).forEach(node => nodes.set(node.id, node));
   const info = data.info ? new Map(old.info) : old.info;
   for (const [id, sections] of Object.entries(data.info || {})) info.set(id, merged(id, old.info.get(id), sections));
-  const samples = data.samples ? new Map(old.samples) : old.samples;
-  for (const [id, fresh] of Object.entries(data.samples || {})) {
-    samples.set(id, [...(old.samples.get(id) || []), ...fresh].slice(-SAMPLES_MAX));
-  }
   for (const id of data.gone || []) {
     nodes.delete(id);
     info.delete(id);
-    samples.delete(id);
   }
   let failovers = old.failovers;
   for (const changed of data.failovers || []) {
@@ -103,7 +104,7 @@ function takeChange(data) {
     families: data.families || old.families,
     nodes,
     info,
-    samples,
+    conditions: data.conditions || old.conditions,
     failovers,
     events: data.events ? [...old.events, ...data.events].slice(-EVENTS_MAX) : old.events,
   };
@@ -135,7 +136,7 @@ export function connect() {
   source.addEventListener('full', event => takeFull(JSON.parse(event.data)));
   source.addEventListener('change', event => takeChange(JSON.parse(event.data)));
   source.onerror = () => {
-    live.connection = 'lost';
+    lose();
     tell();
     // The browser retries by itself unless the answer was an error; then it is up to us.
     if (source && source.readyState === EventSource.CLOSED && retry === null) {
@@ -165,7 +166,7 @@ function listenAside() {
       heard(data);
       live.state = {...live.state, headline: data.headline};
     } else {
-      live.connection = 'lost';
+      lose();
     }
     tell();
   };
@@ -183,14 +184,4 @@ export function start() {
     }
     tell();
   }, 1000);
-}
-
-/** Runs a command of the shell. */
-export async function runCommand(request) {
-  const response = await fetch('api/command', {
-    method: 'POST',
-    headers: {'Content-Type': 'application/json'},
-    body: JSON.stringify(request),
-  });
-  return response.json();
 }

@@ -1,5 +1,6 @@
 // A small redis-cli: a command, a node, the answer.
-import {runCommand} from './live.js';
+import {post} from './api.js';
+import {t, toldLabelled} from './i18n.js';
 import {ROLE} from './words.js';
 
 const {h} = window.preact;
@@ -10,7 +11,7 @@ const ENTRIES_MAX = 100;
 // a prompt that moves by itself would send what is half typed to the wrong place.
 const kept = {entries: [], lines: [], node: '', role: ''};
 
-const roleOf = node => !node ? 'gone' : node.replacedBy ? 'replaced master' : ROLE[node.role].toLowerCase();
+const roleOf = node => !node ? t('gone') : node.replacedBy ? t('replaced master') : ROLE[node.role].toLowerCase();
 
 function choose(nodes, id) {
   const first = nodes.find(n => n.role === 'master' && !n.silent && !n.replacedBy) || nodes[0];
@@ -28,9 +29,9 @@ function Question({text, onYes, onNo}) {
   const no = useRef(null);
   useEffect(() => no.current.focus(), [text]);
   return h('div', {class: 'question', role: 'alertdialog', 'aria-labelledby': 'shell-question', id: 'shell-ask', onKeyDown: e => { if (e.key === 'Escape') onNo(); }},
-    h('p', {id: 'shell-question'}, text),
-    h('button', {type: 'button', ref: no, onClick: onNo}, 'Do not run it'),
-    h('button', {type: 'button', class: 'harm', id: 'shell-yes', onClick: onYes}, 'Run it'));
+    h('p', {id: 'shell-question'}, toldLabelled(text)),
+    h('button', {type: 'button', ref: no, onClick: onNo}, t('Do not run it')),
+    h('button', {type: 'button', class: 'harm', id: 'shell-yes', onClick: onYes}, t('Run it')));
 }
 
 export function Shell({state, chosen, onChoose}) {
@@ -48,6 +49,7 @@ export function Shell({state, chosen, onChoose}) {
   const node = choose(nodes, chosen);
   const target = kept.node;
   const role = roleOf(node);
+  useEffect(() => setAsked(null), [target]);
   const add = entry => {
     kept.entries = [...kept.entries, entry].slice(-ENTRIES_MAX);
     setEntries(kept.entries);
@@ -57,11 +59,11 @@ export function Shell({state, chosen, onChoose}) {
     setAsked(null);
     const entry = {at: Date.now(), node: request.node, line: request.line};
     try {
-      const answer = await runCommand(request);
+      const answer = await post('api/command', request);
       if (answer.question !== undefined) setAsked({text: answer.question, request});
-      else add({...entry, text: answer.text ?? answer.error, failed: answer.text === undefined, isError: answer.isError, millis: answer.millis});
+      else add({...entry, text: answer.text, isError: answer.isError, millis: answer.millis});
     } catch (e) {
-      add({...entry, text: `The console does not answer: ${e.message}`, failed: true});
+      add({...entry, text: e.message, failed: true});
     }
     setBusy(false);
   };
@@ -94,30 +96,34 @@ export function Shell({state, chosen, onChoose}) {
   };
   return h('section', {class: 'panel shell', 'aria-labelledby': 'shell-title'},
     h('div', {class: 'controls'},
-      h('h2', {id: 'shell-title'}, 'Shell'),
-      h('label', null, 'Node', h('select', {id: 'shell-node', value: target, onChange: e => {
+      h('h2', {id: 'shell-title'}, t('Shell')),
+      h('label', null, t('Node'), h('select', {id: 'shell-node', value: target, onChange: e => {
         setAsked(null);
         onChoose(e.target.value);
-      }}, !node && h('option', {value: target}, `${target} (unknown)`), nodes.map(n => h('option', {value: n.id, key: n.id}, `${n.id} (${ROLE[n.role].toLowerCase()}${n.silent ? ', silent' : ''})`)))),
+      }}, !node && h('option', {value: target}, `${target} (${t('unknown')})`), nodes.map(n => h('option', {value: n.id, key: n.id}, `${n.id} (${ROLE[n.role].toLowerCase()}${n.silent ? `, ${t('silent')}` : ''})`)))),
       h('details', null,
-        h('summary', null, 'Log in'),
+        h('summary', null, t('Log in at the node')),
         h('div', {class: 'login'},
-          h('label', null, 'User', h('input', {value: user, autocomplete: 'off', placeholder: 'default', onInput: e => setUser(e.target.value)})),
-          h('label', null, 'Password', h('input', {type: 'password', value: password, autocomplete: 'off', onInput: e => setPassword(e.target.value)}))))),
-    h('div', {class: 'output', ref: output, role: 'log', tabIndex: 0, 'aria-label': 'Answers', id: 'shell-output'},
-      entries.length === 0 && h('p', {class: 'hint'}, 'Type a command such as ', h('code', null, 'PING'), ', ', h('code', null, 'INFO replication'), ' or ',
-        h('code', null, 'SET greeting "hello world"'), '. Each command runs by itself, as a new client would run it. Arrow up brings back earlier ones; ', h('code', null, 'clear'), ' empties this window.'),
+          h('label', null, t('User'), h('input', {value: user, autocomplete: 'off', placeholder: 'default', onInput: e => setUser(e.target.value)})),
+          h('label', null, t('Password'), h('input', {type: 'password', value: password, autocomplete: 'off', onInput: e => setPassword(e.target.value)}))))),
+    h('div', {class: 'output', ref: output, role: 'log', tabIndex: 0, 'aria-label': t('Answers'), id: 'shell-output'},
+      entries.length === 0 && h('p', {class: 'hint'},
+        t('Type a command such as PING or INFO replication. Each runs by itself, as a new client would run it. Arrow up brings back earlier ones; clear empties this window.')),
       entries.map(e => h('div', {class: 'entry', key: e.at},
         h('div', {class: 'prompt'}, h('span', {class: 'where'}, `${e.node}> `), e.line, e.millis !== undefined && h('span', {class: 'took'}, `${e.millis} ms`)),
         h('pre', {class: e.failed || e.isError ? 'bad' : ''}, e.text)))),
     role !== kept.role && kept.role && h('p', {class: 'notice', id: 'shell-role', role: 'status'},
-      node ? `${target} was a ${kept.role} when you chose it and is a ${role} now. Commands still go there. ` : `${target} is no longer known. `,
-      node && h('button', {onClick: () => { kept.role = role; setBack(0); input.current.focus(); setEntries([...kept.entries]); }}, 'Understood')),
-    !node && !kept.role && target && h('p', {class: 'notice'}, `No node ${target} is known. Choose one above.`),
-    asked && h(Question, {text: asked.text, onNo: dismiss, onYes: () => send({...asked.request, agreed: asked.text})}),
+      node ? t('{target} was a {before} when you chose it and is a {role} now. Commands still go there.', {target, before: kept.role, role})
+        : t('{target} is no longer known.', {target}), ' ',
+      node && h('button', {onClick: () => { kept.role = role; setBack(0); input.current.focus(); setEntries([...kept.entries]); }}, t('Understood'))),
+    !node && !kept.role && target && h('p', {class: 'notice'}, t('No node {target} is known. Choose one above.', {target})),
+    asked && h(Question, {text: asked.text, onNo: dismiss, onYes: () => {
+      send({...asked.request, agreed: asked.text});
+      input.current.focus();
+    }}),
     h('form', {onSubmit: run},
       h('label', {class: 'prompt', for: 'shell-line'}, `${target} (${role})>`),
       h('input', {id: 'shell-line', ref: input, value: line, autocomplete: 'off', autocapitalize: 'off', spellcheck: false, disabled: !node,
         onInput: e => setLine(e.target.value), onKeyDown: recall}),
-      h('button', {type: 'submit', disabled: busy || !node || asked !== null}, busy ? 'Running…' : 'Run')));
+      h('button', {type: 'submit', disabled: busy || !node || asked !== null}, busy ? t('Running…') : t('Run'))));
 }

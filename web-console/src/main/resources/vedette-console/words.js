@@ -1,4 +1,5 @@
 // How numbers, sizes and times are written.
+import {language, t} from './i18n.js';
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
@@ -14,19 +15,24 @@ export function bytes(n) {
   return `${unit === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)} ${UNITS[unit]}`;
 }
 
+const NUMBER = new Intl.NumberFormat('en-US');
+
 /** 1234567 -> "1,234,567". */
-export const count = n => (n < 0 || n === undefined ? '–' : n.toLocaleString('en-US'));
+export const count = n => (n < 0 || n === undefined ? '–' : NUMBER.format(n));
 
 /** 65000 ms -> "1 min 5 s". */
 export function ago(millis) {
   const s = Math.max(0, Math.floor(millis / 1000));
-  if (s < 60) return `${s} s`;
-  if (s < 3600) return `${Math.floor(s / 60)} min ${s % 60} s`;
-  return `${Math.floor(s / 3600)} h ${Math.floor((s % 3600) / 60)} min`;
+  if (s < 60) return t('{s} s', {s});
+  if (s < 3600) return t('{m} min {s} s', {m: Math.floor(s / 60), s: s % 60});
+  return t('{h} h {m} min', {h: Math.floor(s / 3600), m: Math.floor((s % 3600) / 60)});
 }
 
 /** 1234 ms -> "1.23 s". */
-export const seconds = millis => `${(Math.max(0, millis) / 1000).toFixed(millis < 10000 ? 2 : 1)} s`;
+export const seconds = millis => t('{s} s', {s: (Math.max(0, millis) / 1000).toFixed(millis < 10000 ? 2 : 1)});
+
+/** How far a replica is behind: "3.7 MiB · 12 s". */
+export const lag = node => (node.lagSeconds < 0 ? bytes(node.lagBytes) : `${bytes(node.lagBytes)} · ${ago(node.lagSeconds * 1000)}`);
 
 const CLOCK = new Intl.DateTimeFormat('en-GB', {hour: '2-digit', minute: '2-digit', second: '2-digit', hour12: false});
 
@@ -36,6 +42,19 @@ export const clock = millis => CLOCK.format(new Date(millis));
 /** 14:03:07.123. */
 export const fineClock = millis => `${clock(millis)}.${String(millis % 1000).padStart(3, '0')}`;
 
-export const ROLE = {master: 'Master', replica: 'Replica', sentinel: 'Sentinel', unknown: 'Unknown'};
+/** 14:03. */
+export const minute = millis => clock(millis).slice(0, 5);
 
-export const LINK = {up: 'up', sync: 'copying data', down: 'down'};
+const DAY = new Intl.DateTimeFormat(language === 'zh' ? 'zh-CN' : 'en-GB', {month: 'short', day: 'numeric'});
+
+/** 24 Dec 14:03:07. */
+export const moment = millis => `${DAY.format(millis)} ${clock(millis)}`;
+
+/** Worst first. */
+export const LEVELS = ['alert', 'warn', 'info', 'ok'];
+
+export const USER_ROLE = {viewer: t('viewer'), operator: t('operator'), administrator: t('administrator')};
+
+export const ROLE = {master: t('Master'), replica: t('Replica'), sentinel: t('Sentinel'), unknown: t('Unknown')};
+
+export const LINK = {up: t('up'), sync: t('copying data'), down: t('down')};

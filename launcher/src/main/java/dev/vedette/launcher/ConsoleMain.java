@@ -28,6 +28,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -70,8 +71,7 @@ public final class ConsoleMain implements Callable<Integer> {
             paramLabel = "ADDRESS",
             defaultValue = ConsoleOptions.DEFAULT_HOST,
             description =
-                    "Address to listen on. Default: ${DEFAULT-VALUE}, this machine only: who reaches the page can see"
-                            + " everything and, without --read-only, run commands")
+                    "Address to listen on. Default: ${DEFAULT-VALUE}, this machine only. Any other requires a login")
     private String host = ConsoleOptions.DEFAULT_HOST;
 
     @Option(
@@ -133,10 +133,20 @@ public final class ConsoleMain implements Callable<Integer> {
     private @Nullable Path logins;
 
     @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Where the console keeps its users, audit log and history. Default: the working directory")
+    private Path directory = Path.of("");
+
+    @Option(names = "--webhook", paramLabel = "URL", description = "Post each alert there as JSON. May be repeated")
+    private List<String> webhooks = List.of();
+
+    @Option(
             names = "--history",
             paramLabel = "FILE",
             defaultValue = "console-failovers.json",
-            description = "Where failovers are kept from one run to the next. Default: ${DEFAULT-VALUE}")
+            description =
+                    "Where failovers are kept from one run to the next; the other files go beside it. Default: ${DEFAULT-VALUE}")
     private String history = "";
 
     @Option(names = "--user", paramLabel = "USER", defaultValue = "", description = "ACL user at each node.")
@@ -177,6 +187,9 @@ public final class ConsoleMain implements Callable<Integer> {
     @Option(names = "--key", paramLabel = "FILE", description = "Key of that certificate.")
     private @Nullable Path key;
 
+    @Mixin
+    private final ConsoleAccessFlags access = new ConsoleAccessFlags();
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -193,6 +206,9 @@ public final class ConsoleMain implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         ConsoleOptions options = options();
+        if (access.setsUser()) {
+            return setUser(options);
+        }
         ConsoleTls encryption = encryption();
         log.setRole('W');
         ProcessLog.install(log);
@@ -223,6 +239,15 @@ public final class ConsoleMain implements Callable<Integer> {
         return 0;
     }
 
+    private int setUser(ConsoleOptions options) {
+        try {
+            System.out.println(access.setUser(options));
+            return 0;
+        } catch (IllegalArgumentException | IOException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
     private Map<ClusterKeyFile, String> clusterKeys() {
         Map<ClusterKeyFile, String> given = new EnumMap<>(ClusterKeyFile.class);
         put(given, ClusterKeyFile.SECRET, clusterSecret);
@@ -251,7 +276,10 @@ public final class ConsoleMain implements Callable<Integer> {
                                     ? List.of(DEFAULT_NODE)
                                     : nodes)
                     .withSentinels(sentinels)
-                    .withHistoryFile(history)
+                    .withHistoryFile(
+                            history.isEmpty() ? "" : directory.resolve(history).toString())
+                    .withAccess(access.options())
+                    .withWebhooks(webhooks)
                     .withNodeLogin(user, given);
             return logins == null ? options : options.withLogins(Logins.read(logins));
         } catch (IllegalArgumentException | IOException e) {

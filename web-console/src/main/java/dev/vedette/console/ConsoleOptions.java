@@ -1,13 +1,17 @@
 package dev.vedette.console;
 
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an operator can choose about the console. Immutable: each {@code with} method returns a changed copy.
  *
- * @param host address to listen on; the default is reachable from this machine only, since who reaches the page can see
- *     everything and, unless {@code readOnly}, run commands
+ * @param host address to listen on; the default is reachable from this machine only; any other needs a login
  * @param port TCP port to listen on, 0 to 65535; 0 lets the system choose ({@link ConsoleVerticle#port()} tells)
  * @param readOnly true leaves the shell out, on the page and in the HTTP API
  * @param nodes addresses {@code host:port} of servers and sentinels to ask by RESP each {@code pollMillis}, for nodes
@@ -21,7 +25,10 @@ import java.util.function.Consumer;
  * @param commandTimeoutMillis how long the shell waits for a node's answer, 100 to 600000
  * @param logins with which user and password the console goes to which node
  * @param sentinels addresses {@code host:port} of sentinels; all that they guard, and all that guard it, are asked as well
- * @param historyFile where failovers are kept from one run to the next; empty for nowhere
+ * @param historyFile where failovers are kept from one run to the next; the console's other files are beside it.
+ *     Empty keeps nothing on disk
+ * @param access who gets in
+ * @param webhooks URLs that alerts are posted to
  */
 public record ConsoleOptions(
         String host,
@@ -36,7 +43,9 @@ public record ConsoleOptions(
         int commandTimeoutMillis,
         Logins logins,
         List<String> sentinels,
-        String historyFile) {
+        String historyFile,
+        AccessOptions access,
+        List<String> webhooks) {
 
     public static final String DEFAULT_HOST = "127.0.0.1";
     public static final int DEFAULT_PORT = 8080;
@@ -58,6 +67,41 @@ public record ConsoleOptions(
         nodes.forEach(ConsoleOptions::portOf);
         sentinels = List.copyOf(sentinels);
         sentinels.forEach(ConsoleOptions::portOf);
+        webhooks = List.copyOf(webhooks);
+        webhooks.forEach(url -> webUrl("a webhook", url));
+    }
+
+    /** Default access, and no webhook. */
+    public ConsoleOptions(
+            String host,
+            int port,
+            boolean readOnly,
+            List<String> nodes,
+            String nodeUser,
+            String nodePassword,
+            List<String> allowedHosts,
+            int pollMillis,
+            int silentAfterMillis,
+            int commandTimeoutMillis,
+            Logins logins,
+            List<String> sentinels,
+            String historyFile) {
+        this(
+                host,
+                port,
+                readOnly,
+                nodes,
+                nodeUser,
+                nodePassword,
+                allowedHosts,
+                pollMillis,
+                silentAfterMillis,
+                commandTimeoutMillis,
+                logins,
+                sentinels,
+                historyFile,
+                AccessOptions.DEFAULT,
+                List.of());
     }
 
     /** The defaults: localhost:8080, shell on, cluster members only. */
@@ -118,6 +162,8 @@ public record ConsoleOptions(
         Logins logins;
         List<String> sentinels;
         String historyFile;
+        AccessOptions access;
+        List<String> webhooks;
 
         Draft(ConsoleOptions from) {
             host = from.host;
@@ -133,6 +179,8 @@ public record ConsoleOptions(
             logins = from.logins;
             sentinels = from.sentinels;
             historyFile = from.historyFile;
+            access = from.access;
+            webhooks = from.webhooks;
         }
     }
 
@@ -152,7 +200,9 @@ public record ConsoleOptions(
                 draft.commandTimeoutMillis,
                 draft.logins,
                 draft.sentinels,
-                draft.historyFile);
+                draft.historyFile,
+                draft.access,
+                draft.webhooks);
     }
 
     public ConsoleOptions withHost(String host) {
@@ -209,6 +259,29 @@ public record ConsoleOptions(
         return with(draft -> draft.commandTimeoutMillis = commandTimeoutMillis);
     }
 
+    public ConsoleOptions withAccess(AccessOptions access) {
+        return with(draft -> draft.access = access);
+    }
+
+    public ConsoleOptions withWebhooks(List<String> webhooks) {
+        return with(draft -> draft.webhooks = webhooks);
+    }
+
+    /** False only on loopback with default access; then everybody is an administrator. */
+    public boolean needsLogin() {
+        return !isLoopback(host) || !access.equals(AccessOptions.DEFAULT);
+    }
+
+    /** Null if users are kept in memory only. */
+    public @Nullable Path usersFile() {
+        return access.usersFile() != null ? access.usersFile() : besideHistory(AccessOptions.DEFAULT_USERS_FILE);
+    }
+
+    /** Where the console keeps a file of this name; null if it keeps nothing on disk. */
+    public @Nullable Path besideHistory(String name) {
+        return historyFile.isEmpty() ? null : Path.of(historyFile).resolveSibling(name);
+    }
+
     /** Leaves the password out, so that options can be logged. */
     @Override
     public String toString() {
@@ -243,6 +316,28 @@ public record ConsoleOptions(
             // Refused below, together with the other ways of being wrong.
         }
         throw new IllegalArgumentException("not an address host:port: '" + address + "'");
+    }
+
+    /** Whether a host is {@code localhost} or a loopback address. Asks no name server. */
+    public static boolean isLoopback(String host) {
+        try {
+            return host.equals("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
+        } catch (IllegalArgumentException name) {
+            return false;
+        }
+    }
+
+    /** The error does not quote the URL, which may hold a secret. */
+    static URI webUrl(String what, String text) {
+        try {
+            URI url = new URI(text);
+            if (url.getHost() != null && url.getPort() <= 65535 && text.matches("https?://.*")) {
+                return url;
+            }
+        } catch (URISyntaxException malformed) {
+            // Refused below.
+        }
+        throw new IllegalArgumentException(what + " must be an http or https URL");
     }
 
     private static void check(String name, int value, int min, int max) {

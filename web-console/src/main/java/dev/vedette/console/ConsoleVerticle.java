@@ -1,6 +1,9 @@
 package dev.vedette.console;
 
+import dev.vedette.console.api.Role;
+import dev.vedette.console.history.Recorder;
 import dev.vedette.console.observe.ClusterState;
+import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.FailoverFile;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodePoller;
@@ -14,7 +17,6 @@ import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -123,11 +125,13 @@ public final class ConsoleVerticle extends VerticleBase {
             cluster.switched(news, System.currentTimeMillis());
             showSoon();
         });
-        return http.listen(api -> OperatingRoutes.mount(
-                        api, vertx, options, tls, () -> cluster.view(System.currentTimeMillis()), calls))
-                .recover(cause -> Future.failedFuture(new IOException(
-                        "Console cannot listen on " + options.host() + ":" + options.port() + ": " + cause.getMessage(),
-                        cause)))
+        Recorder recorder = new Recorder(vertx, options, System.currentTimeMillis(), log);
+        return recorder.restore()
+                .compose(restored -> http.listen(api -> {
+                    recorder.mount(api);
+                    OperatingRoutes.mount(
+                            api, vertx, options, tls, () -> cluster.view(System.currentTimeMillis()), calls);
+                }))
                 .compose(opened -> {
                     port = opened;
                     return Future.all(List.of(reports.known(), events.known(), switches.known()));
@@ -135,7 +139,9 @@ public final class ConsoleVerticle extends VerticleBase {
                 .onSuccess(ready -> {
                     vertx.setPeriodic(TICK_MILLIS, fired -> {
                         cluster.tick(System.currentTimeMillis());
-                        file.keep(cluster.view(System.currentTimeMillis()).failovers());
+                        ClusterView view = cluster.view(System.currentTimeMillis());
+                        file.keep(view.failovers());
+                        recorder.record(view);
                         polling.standInFor(toAsk(cluster, System.currentTimeMillis()));
                         http.show();
                     });
@@ -145,18 +151,28 @@ public final class ConsoleVerticle extends VerticleBase {
                             fired -> rollCall.call(cluster.view(System.currentTimeMillis())));
                     polling.start();
                     bus.askStatus();
-                    log.log(
-                            System.Logger.Level.INFO,
-                            "Console is at " + tls.scheme() + "://"
-                                    + (options.host().contains(":") ? "[" + options.host() + "]" : options.host()) + ":"
-                                    + port + "/" + (options.readOnly() ? " (read-only)" : ""));
-                    if (!options.readOnly() && !isLoopback(options.host())) {
-                        log.log(
-                                System.Logger.Level.WARNING,
-                                "Console listens on " + options.host()
-                                        + " with its shell on: whoever reaches it can run commands at every node.");
-                    }
+                    announce();
                 });
+    }
+
+    private void announce() {
+        String host = options.host().contains(":") ? "[" + options.host() + "]" : options.host();
+        log.log(
+                System.Logger.Level.INFO,
+                "Console is at " + tls.scheme() + "://" + host + ":" + port + "/"
+                        + (options.readOnly() ? " (read-only)" : ""));
+        if (ConsoleOptions.isLoopback(options.host())) {
+            return;
+        }
+        if (tls.page() == null) {
+            log.log(
+                    System.Logger.Level.WARNING,
+                    "Console has no --https-cert: passwords cross the network in the clear.");
+        }
+        Role anonymous = options.access().anonymous();
+        if (anonymous != null && anonymous.includes(Role.OPERATOR)) {
+            log.log(System.Logger.Level.WARNING, "Console makes whoever reaches it an " + anonymous.label() + ".");
+        }
     }
 
     @Override
@@ -172,10 +188,21 @@ public final class ConsoleVerticle extends VerticleBase {
     private List<String> toAsk(ClusterState cluster, long nowMillis) {
         return options.sentinels().isEmpty()
                 ? cluster.silentOnBus(nowMillis)
-                : Stream.of(cluster.silentOnBus(nowMillis), cluster.onRolls(nowMillis))
+                : Stream.of(
+                                cluster.silentOnBus(nowMillis),
+                                cluster.onRolls(nowMillis),
+                                replicasOffBus(cluster.view(nowMillis)))
                         .flatMap(List::stream)
                         .distinct()
                         .toList();
+    }
+
+    /** Sentinels list neither the replicas of a replica nor those with {@code replica-announced no}. */
+    private static List<String> replicasOffBus(ClusterView view) {
+        return view.nodes().stream()
+                .filter(node -> node.role().equals("replica") && node.via() != NodeView.Via.BUS)
+                .map(NodeView::address)
+                .toList();
     }
 
     private void showSoon() {
@@ -194,13 +221,10 @@ public final class ConsoleVerticle extends VerticleBase {
     /** Whether an address, not a name, is one of this host. */
     private static boolean isOfThisHost(String host) {
         try {
-            return isLoopback(host) || NetworkInterface.getByInetAddress(InetAddress.ofLiteral(host)) != null;
+            return ConsoleOptions.isLoopback(host)
+                    || NetworkInterface.getByInetAddress(InetAddress.ofLiteral(host)) != null;
         } catch (IllegalArgumentException | SocketException name) {
             return false;
         }
-    }
-
-    private static boolean isLoopback(String host) {
-        return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
     }
 }

@@ -10,125 +10,78 @@ import dev.vedette.wire.bus.SentinelEvent;
 import dev.vedette.wire.testing.Eventually;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
-import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
-import org.openqa.selenium.logging.LogEntry;
-import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
 
 /** What someone sees who looks at the page, in a real browser, which is never told to load anything again. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class BrowserIT {
 
-    private static final class Session {
-        final Vertx vertx = Vertx.vertx();
-        final ConsoleVerticle console =
-                new ConsoleVerticle(new ConsoleOptions().withPort(0), System.getLogger("console"));
-        final ChromeDriver browser;
+    @TempDir
+    static Path profile = Path.of("");
 
-        Session(Path profile) throws Exception {
-            vertx.deployVerticle(console)
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
-            LoggingPreferences logs = new LoggingPreferences();
-            logs.enable(LogType.BROWSER, Level.ALL);
-            ChromeOptions options = new ChromeOptions();
-            options.setBinary("/usr/bin/chromium");
-            options.addArguments(
-                    "--headless=new",
-                    "--no-sandbox",
-                    "--disable-gpu",
-                    "--disable-quic",
-                    "--no-first-run",
-                    "--disable-background-networking",
-                    "--disable-component-update",
-                    "--disable-sync",
-                    "--window-size=1280,800",
-                    "--user-data-dir=" + profile);
-            options.setCapability("goog:loggingPrefs", logs);
-            browser = new ChromeDriver(
-                    new ChromeDriverService.Builder()
-                            .usingDriverExecutable(
-                                    new File(System.getProperty("webdriver.chrome.driver", "/usr/bin/chromedriver")))
-                            .usingAnyFreePort()
-                            .build(),
-                    options);
-        }
+    private static Browser browser;
 
-        void close() throws Exception {
-            browser.quit();
-            vertx.close().toCompletionStage().toCompletableFuture().get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
-        }
+    private final Vertx vertx = Vertx.vertx();
+    private final SimulatedCluster cluster = new SimulatedCluster();
+
+    @BeforeAll
+    static void startBrowser() {
+        browser = Browser.start(profile);
     }
 
-    @TempDir
-    Path profile = Path.of("");
-
-    private SimulatedCluster cluster = new SimulatedCluster();
-    private List<Session> sessions = List.of();
+    @AfterAll
+    static void closeBrowser() {
+        browser.close();
+    }
 
     @BeforeEach
-    void open() throws Exception {
-        sessions = List.of(new Session(profile));
-        cluster = new SimulatedCluster();
-        session().vertx.setPeriodic(1, 500, fired -> {
+    void open() {
+        ConsoleVerticle console = new ConsoleVerticle(new ConsoleOptions().withPort(0), System.getLogger("console"));
+        vertx.deployVerticle(console).await();
+        vertx.setPeriodic(1, 500, fired -> {
             cluster.second();
             report();
         });
-        browser().get("http://127.0.0.1:" + session().console.port() + "/");
-        Eventually.equal("the headline", "All is well", () -> text("#headline h1"));
-        browser().executeScript("window.neverReloaded = true");
+        browser.open("http://127.0.0.1:" + console.port() + "/");
+        browser.awaitText("#headline", "3 replicas follow, 3 sentinels on watch");
+        browser.script("window.neverReloaded = true");
     }
 
     @AfterEach
-    void close() throws Exception {
-        for (Session session : sessions) {
-            session.close();
-        }
-    }
-
-    private Session session() {
-        return sessions.get(0);
-    }
-
-    private ChromeDriver browser() {
-        return session().browser;
+    void close() {
+        vertx.close().await();
     }
 
     private WebElement find(String css) {
-        return browser().findElement(By.cssSelector(css));
+        return browser.find(css);
     }
 
     private String text(String css) {
-        return find(css).getText();
+        return browser.text(css);
     }
 
     private void report() {
         cluster.reports(System.currentTimeMillis())
-                .forEach(r -> session().vertx.eventBus().publish(NodeStatus.ADDRESS, r));
+                .forEach(r -> vertx.eventBus().publish(NodeStatus.ADDRESS, r));
     }
 
     private void play(SimulatedCluster.Step step) {
-        session().vertx.runOnContext(now -> {
+        vertx.runOnContext(now -> {
             step.change().run();
             report();
-            step.events().forEach(e -> session().vertx.eventBus().publish(SentinelEvent.ADDRESS, e));
+            step.events().forEach(e -> vertx.eventBus().publish(SentinelEvent.ADDRESS, e));
         });
     }
 
@@ -141,11 +94,11 @@ class BrowserIT {
         assertEquals("master", role("127.0.0.1:6379"));
         assertEquals("replica", role("127.0.0.1:6380"));
         assertEquals("replica", role("127.0.0.1:6382"));
-        assertEquals(
-                3,
-                browser()
-                        .findElements(By.cssSelector(".guard[data-opinion=ok]"))
-                        .size());
+        assertTrue(
+                text(".card[data-node='127.0.0.1:6381'] + ul .edge[data-to='127.0.0.1:6382']")
+                        .endsWith("s behind"),
+                "a chain");
+        assertEquals(3, browser.all(".guard[data-opinion=ok]").size());
 
         List<SimulatedCluster.Step> steps = cluster.failover();
         play(steps.get(0));
@@ -166,70 +119,75 @@ class BrowserIT {
             assertEquals("Promoting a replica", text("#headline h1"));
             assertTrue(text("#headline p").contains("127.0.0.1:6380"));
         });
+        browser.screenshots("failover");
         steps.subList(7, steps.size()).forEach(this::play);
         Eventually.holds("news stand behind trouble", () -> {
             assertEquals("A node is silent", text("#headline h1"));
             assertTrue(text("#headline .news").startsWith("Failover complete: 127.0.0.1:6380 has taken over"));
         });
-        session().vertx.runOnContext(now -> cluster.revive(6379, 6380));
+        vertx.runOnContext(now -> cluster.revive(6379, 6380));
         Eventually.holds("the end of the failover is shown", () -> {
             assertEquals("Failover complete", text("#headline h1"));
             assertEquals("complete", text("#failover-phase"));
             assertEquals("master", role("127.0.0.1:6380"));
-            assertEquals(
-                    6,
-                    browser()
-                            .findElements(By.cssSelector("#failover li[data-reached=true]"))
-                            .size());
+            assertEquals(6, browser.all("#failover li[data-reached=true]").size());
             assertTrue(text("#nodes tr[data-node='127.0.0.1:6381']").contains("127.0.0.1:6380"), "follows the new one");
-            assertTrue(browser()
-                            .findElements(By.cssSelector(".timeline li[data-type='+switch-master']"))
-                            .size()
-                    == 3);
+            assertTrue(browser.all(".timeline li[data-type='+switch-master']").size() == 3);
         });
-        assertEquals(true, browser().executeScript("return window.neverReloaded"));
-        noComplaints();
+        assertEquals(true, browser.script("return window.neverReloaded"));
+        browser.noComplaints();
+    }
+
+    @Test
+    void anAttemptThatIsGivenUpWhileTheMasterAnswersIsNoTrouble() {
+        String master = "master mymaster 127.0.0.1 6379";
+        play(new SimulatedCluster.Step(
+                0,
+                () -> {},
+                List.of(
+                        cluster.event(26379, "#", "+try-failover", master),
+                        cluster.event(26379, "#", "-failover-abort-no-good-slave", master + " #<img src=x>"))));
+        browser.go("events");
+        browser.awaitText("#events", "No replica is fit to be promoted: <img src=x>");
+        browser.awaitText("#headline h1", "All is well");
+        browser.noComplaints();
     }
 
     @Test
     void infoIsLiveSearchableAndHarmless() {
-        session()
-                .vertx
-                .eventBus()
+        vertx.eventBus()
                 .publish(
                         NodeStatus.ADDRESS,
                         new NodeStatus("127.0.0.1:7000", NodeStatus.SERVER, 0, Simulation.HOSTILE_INFO));
-        browser().executeScript("location.hash = 'info/' + encodeURIComponent('127.0.0.1:7000')");
+        browser.script("location.hash = 'info/' + encodeURIComponent('127.0.0.1:7000')");
         Eventually.holds(
                 "markup is shown as text",
                 () -> assertEquals(
                         "<img src=x onerror=\"window.owned=1\">",
                         text("tr[data-field=hostile] td"),
                         String.valueOf(find("section.info").getDomProperty("outerHTML"))));
-        assertEquals(true, browser().executeScript("return window.owned === undefined"));
+        assertEquals(true, browser.script("return window.owned === undefined"));
 
-        browser().executeScript("location.hash = 'info/' + encodeURIComponent('127.0.0.1:6379')");
+        browser.script("location.hash = 'info/' + encodeURIComponent('127.0.0.1:6379')");
         Eventually.equal("the search is there", true, () -> find("#info-search").isDisplayed());
         find("#info-search").sendKeys("repl_offset");
         Eventually.equal(
                 "the number of fields found",
                 1,
-                () -> browser().findElements(By.cssSelector(".fields tbody tr")).size());
+                () -> browser.all(".fields tbody tr").size());
         String before = text("tr[data-field=master_repl_offset] td");
         Eventually.match(
                 "the offset goes on", () -> text("tr[data-field=master_repl_offset] td"), now -> !now.equals(before));
         Eventually.match(
                 "the change is marked",
-                () -> browser().findElements(By.cssSelector("tr[data-field=master_repl_offset] td.changed")),
+                () -> browser.all("tr[data-field=master_repl_offset] td.changed"),
                 marked -> !marked.isEmpty());
-        noComplaints();
+        browser.noComplaints();
     }
 
     @Test
     void aCommandIsTypedAndAnswered() {
-        session()
-                .vertx
-                .eventBus()
+        vertx.eventBus()
                 .<NodeCommand>consumer(
                         new NodeAddresses("127.0.0.1:6379").command(),
                         message -> message.reply(Buffer.buffer("$" + 5 + "\r\nhello\r\n")));
@@ -242,7 +200,7 @@ class BrowserIT {
                 "the line",
                 "GET greeting",
                 () -> String.valueOf(find("#shell-line").getDomProperty("value")));
-        noComplaints();
+        browser.noComplaints();
     }
 
     /** The master is replaced while a command for it is typed, and the new one must not get it. */
@@ -250,18 +208,15 @@ class BrowserIT {
     void theShellStaysWhereItIsAndAsksBeforeHarm() {
         List<NodeCommand> taken = new CopyOnWriteArrayList<>();
         for (int port : List.of(6379, 6380)) {
-            session()
-                    .vertx
-                    .eventBus()
-                    .<NodeCommand>consumer(new NodeAddresses("127.0.0.1:" + port).command(), message -> {
-                        taken.add(message.body());
-                        message.reply(Buffer.buffer("+" + port + "\r\n"));
-                    });
+            vertx.eventBus().<NodeCommand>consumer(new NodeAddresses("127.0.0.1:" + port).command(), message -> {
+                taken.add(message.body());
+                message.reply(Buffer.buffer("+" + port + "\r\n"));
+            });
         }
         find("nav a[href='#shell']").click();
         Eventually.equal("the prompt", "127.0.0.1:6379 (master)>", () -> text("label[for=shell-line]"));
         find("#shell-line").sendKeys("FLUSHALL");
-        session().vertx.runOnContext(now -> {
+        vertx.runOnContext(now -> {
             cluster.follow(6380, 0);
             cluster.follow(6379, 6380);
         });
@@ -273,7 +228,7 @@ class BrowserIT {
                 "the question",
                 "127.0.0.1:6379 (replica): FLUSHALL deletes every key of every database.",
                 () -> text("#shell-question"));
-        browser().switchTo().activeElement().sendKeys(Keys.ENTER);
+        browser.driver().switchTo().activeElement().sendKeys(Keys.ENTER);
         Eventually.equal(
                 "the line", "FLUSHALL", () -> String.valueOf(find("#shell-line").getDomProperty("value")));
         assertEquals(List.of(), taken, "Enter alone does no harm");
@@ -282,87 +237,46 @@ class BrowserIT {
         find("#shell-yes").click();
         Eventually.equal("the answer", "6379", () -> text("#shell-output pre"));
         assertEquals(1, taken.size());
-        noComplaints();
+        browser.noComplaints();
     }
 
     @Test
     void aHiddenPageKeepsItsTitleTrue() throws Exception {
-        browser()
-                .executeScript("Object.defineProperty(document, 'hidden', {value: true});"
-                        + "document.dispatchEvent(new Event('visibilitychange'))");
+        browser.script("Object.defineProperty(document, 'hidden', {value: true});"
+                + "document.dispatchEvent(new Event('visibilitychange'))");
         play(cluster.failover().get(0));
-        Eventually.match("the title tells of it", browser()::getTitle, title -> title.startsWith("🔴 "));
-        session()
-                .vertx
-                .close()
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        Eventually.match("the title tells of it", browser.driver()::getTitle, title -> title.startsWith("🔴 "));
+        vertx.close().toCompletionStage().toCompletableFuture().get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
         Eventually.match(
-                "the title tells of the end", browser()::getTitle, title -> title.startsWith("⚫ Not connected"));
+                "the title tells of the end", browser.driver()::getTitle, title -> title.startsWith("⚫ Not connected"));
     }
 
     @Test
     void anAddressOfTheShellOrInfoShowsThatNodeOrNone() {
         for (String odd : List.of("info/10.9.9.9%3A1", "info/%zz", "shell/10.9.9.9%3A1", "shell/%", "nonsense/%/x")) {
-            browser().executeScript("location.hash = arguments[0]", odd);
+            browser.script("location.hash = arguments[0]", odd);
             Eventually.match("there is a page for " + odd, () -> text("#main"), shown -> !shown.isBlank());
         }
-        browser().executeScript("location.hash = 'info/10.9.9.9%3A1'");
+        browser.awaitText("#main", "There is no such page.");
+        browser.go("overview/other");
+        browser.awaitText("#main", "No family other is known.");
+        assertEquals(List.of(), browser.all(".topology"));
+        browser.script("location.hash = 'info/10.9.9.9%3A1'");
         Eventually.equal("the page", "No node 10.9.9.9:1 is known.", () -> text("#info-none"));
-        browser().executeScript("location.hash = 'info/127.0.0.1%3A6381'");
+        browser.script("location.hash = 'info/127.0.0.1%3A6381'");
         Eventually.equal("the port", "6381", () -> text("tr[data-field=tcp_port] td"));
-        noComplaints();
-    }
-
-    @Test
-    void chartsDrawAndAPhoneNeedsNoSidewaysScrolling() {
-        find("nav a[href='#charts']").click();
-        Eventually.equal(
-                "the number of charts",
-                3,
-                () -> browser().findElements(By.cssSelector("canvas")).size());
-        Eventually.match(
-                "the chart names its nodes",
-                () -> String.valueOf(find("canvas").getDomAttribute("aria-label")),
-                label -> label.contains("127.0.0.1:6379"));
-        for (String view : List.of("overview", "charts", "info", "events", "shell")) {
-            browser()
-                    .executeCdpCommand(
-                            "Emulation.setDeviceMetricsOverride",
-                            java.util.Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
-            browser().executeScript("location.hash = arguments[0]", view);
-            Eventually.equal(
-                    "the width of " + view,
-                    "390",
-                    () -> String.valueOf(browser().executeScript("return document.documentElement.scrollWidth")));
-        }
-        noComplaints();
+        browser.noComplaints();
     }
 
     @Test
     void thePageSaysThatTheConsoleIsGone() throws Exception {
-        session()
-                .vertx
-                .close()
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        vertx.close().toCompletionStage().toCompletableFuture().get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
 
         Eventually.match("the page says so", () -> text("#connection"), text -> text.startsWith("Not connected"));
         Eventually.equal("the headline", "Not connected to the console", () -> text("#headline h1"));
         Eventually.equal(
                 "the title",
                 "⚫ Not connected to the console · Vedette",
-                () -> browser().getTitle());
-    }
-
-    /** Neither an error of a script nor a breach of the content security policy. */
-    private void noComplaints() {
-        List<String> complaints = browser().manage().logs().get(LogType.BROWSER).getAll().stream()
-                .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
-                .map(LogEntry::getMessage)
-                .toList();
-        assertEquals(List.of(), complaints);
+                () -> browser.driver().getTitle());
     }
 }

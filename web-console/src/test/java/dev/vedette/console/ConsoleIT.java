@@ -441,6 +441,26 @@ class ConsoleIT {
     }
 
     @Test
+    void findsTheEndOfAChainThatNoSentinelLists() throws Exception {
+        List<String> login = List.of("AUTH", "secret");
+        int last = guarded(login, Map.of("INFO", bulk("role:slave\r\nrun_id:last\r\n")));
+        String leadsTo = "connected_slaves:1\r\nslave0:ip=127.0.0.1,state=online,port=";
+        int middle = guarded(login, Map.of("INFO", bulk("role:slave\r\n" + leadsTo + last)));
+        int master = guarded(login, Map.of("INFO", bulk("role:master\r\n" + leadsTo + middle)));
+        int sentinel = guarded(login, Map.of("INFO", bulk("redis_mode:sentinel\r\n")));
+        console = deploy(new ConsoleOptions()
+                .withPort(0)
+                .withNodeLogin("", "secret")
+                .withNodes(List.of("127.0.0.1:" + master))
+                .withSentinels(List.of("127.0.0.1:" + sentinel)));
+
+        Eventually.match(
+                "the last one is asked",
+                () -> objects(state(), "nodes"),
+                nodes -> nodes.stream().anyMatch(node -> node.getString("runId").equals("last")));
+    }
+
+    @Test
     void asksBeforeHarmWhenItIsToldTo() throws Exception {
         awaitReported(new SimulatedCluster());
         JsonObject request = new JsonObject()

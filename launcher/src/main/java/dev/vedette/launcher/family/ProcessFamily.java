@@ -79,7 +79,14 @@ final class ProcessFamily implements Family {
                 .toString();
         String cluster = plan.clusterConfig().toString();
         return node.kind() == Kind.CONSOLE
-                ? List.of(program, "--port", Integer.toString(node.port()), "--cluster-config", cluster)
+                ? List.of(
+                        program,
+                        "--port",
+                        Integer.toString(node.port()),
+                        "--cluster-config",
+                        cluster,
+                        "--dir",
+                        node.directory().toString())
                 : List.of(program, node.config().toString(), "--cluster-config", cluster);
     }
 

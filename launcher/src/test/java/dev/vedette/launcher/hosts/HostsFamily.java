@@ -93,6 +93,8 @@ final class HostsFamily implements AutoCloseable {
                 Hosts.address(count),
                 "--port",
                 Integer.toString(CONSOLE_PORT),
+                "--anonymous",
+                "viewer",
                 "--history",
                 home(count).resolve("failovers.json").toString());
     }

@@ -122,7 +122,7 @@ final class AbsenceRules {
                     "If the master of '" + family.name() + "' failed, the sentinels could not replace it: " + problem,
                     "Start the missing sentinels again. For those that are gone for good: SENTINEL RESET "
                             + family.name() + " at each that remains, one after the other.",
-                    List.of()));
+                    List.of(family.master())));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Conditions as JSON, for browsers and webhooks. */
@@ -24,13 +25,23 @@ public final class ConditionJson {
                 .put("nodes", new JsonArray(condition.nodes()));
     }
 
+    /** Reads what {@link #of} wrote; throws at anything else. */
+    public static Condition read(JsonObject json) {
+        return new Condition(
+                Condition.Severity.valueOf(json.getString("level").toUpperCase(Locale.ROOT)),
+                Objects.requireNonNull(json.getString("code")),
+                json.getString("title", ""),
+                json.getString("detail", ""),
+                json.getString("advice", ""),
+                json.getJsonArray("nodes").stream().map(String::valueOf).toList());
+    }
+
     /** Each family with its members and the worst condition that concerns it. */
-    public static JsonArray families(ClusterView view) {
-        List<Condition> conditions = Conditions.of(view);
+    public static JsonArray families(ClusterView view, List<Condition> conditions) {
         JsonArray families = new JsonArray();
         for (FamilyGroup family : FamilyGroup.of(view)) {
             Optional<Condition> worst = conditions.stream()
-                    .filter(condition -> condition.nodes().stream().anyMatch(family::has))
+                    .filter(condition -> concerns(condition, family))
                     .findFirst();
             families.add(new JsonObject()
                     .put("name", family.name())
@@ -42,6 +53,18 @@ public final class ConditionJson {
                     .put("sentinels", ids(family.sentinels())));
         }
         return families;
+    }
+
+    /** A sentinel's trouble concerns all families that it guards, but its dissent only the one that it is about. */
+    private static boolean concerns(Condition condition, FamilyGroup family) {
+        if (!condition.code().equals("sentinel-dissents")) {
+            return condition.nodes().stream().anyMatch(family::has);
+        }
+        return family.sentinels().stream()
+                .filter(sentinel -> condition.nodes().contains(sentinel.id()))
+                .flatMap(sentinel -> sentinel.beliefs().stream())
+                .anyMatch(belief -> belief.master().equals(family.name())
+                        && !belief.address().equals(family.master()));
     }
 
     private static String level(Condition condition) {

@@ -53,13 +53,7 @@ public record Headline(String level, String title, String detail, String advice,
                 .findFirst()
                 .filter(failover -> view.nowMillis() - failover.lastMillis() < NEWS_MILLIS)
                 .flatMap(failover -> switch (failover.phase()) {
-                    case DONE ->
-                        Optional.of(info(
-                                "Failover complete",
-                                failover.newMaster() + " has taken over from " + failover.oldMaster()
-                                        + " as master of '"
-                                        + failover.master() + "', since " + failover.cause() + ". "
-                                        + outage(failover)));
+                    case DONE -> Optional.of(info("Failover complete", story(failover)));
                     case CLEARED ->
                         Optional.of(info(
                                 "False alarm",
@@ -67,6 +61,12 @@ public record Headline(String level, String title, String detail, String advice,
                                         + "' answers again; nothing was changed."));
                     default -> Optional.<Headline>empty();
                 });
+    }
+
+    /** Who took over, why, and what it cost, of a failover that is complete. */
+    public static String story(Failover failover) {
+        return failover.newMaster() + " has taken over from " + failover.oldMaster() + " as master of '"
+                + failover.master() + "', since " + failover.cause() + ". " + outage(failover);
     }
 
     private static String outage(Failover failover) {
@@ -90,7 +90,7 @@ public record Headline(String level, String title, String detail, String advice,
         int sentinels = ids(nodes, "sentinel").size();
         boolean allReport = nodes.stream().noneMatch(node -> node.via() == NodeView.Via.MENTION);
         return new Headline(
-                conditions.isEmpty() ? "ok" : "info",
+                conditions.isEmpty() && !isUnsure(view, masters) ? "ok" : "info",
                 isUnsure(view, masters) ? "Listening" : allReport ? "All is well" : "All that report are well",
                 (masters.isEmpty()
                                 ? "No master has reported yet"
@@ -110,14 +110,14 @@ public record Headline(String level, String title, String detail, String advice,
     private static boolean isUnsure(ClusterView view, List<String> masters) {
         return switch (view.reach()) {
             case DEAF -> true;
-            case LISTENING -> masters.isEmpty() || view.nodes().stream().anyMatch(NodeView::silent);
+            case LISTENING -> masters.isEmpty() || view.nodes().stream().anyMatch(node -> !node.isThere());
             default -> false;
         };
     }
 
     private static List<String> ids(List<NodeView> nodes, String role) {
         return nodes.stream()
-                .filter(node -> node.role().equals(role))
+                .filter(node -> node.role().equals(role) && node.isThere())
                 .map(NodeView::id)
                 .toList();
     }

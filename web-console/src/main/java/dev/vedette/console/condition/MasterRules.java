@@ -4,6 +4,7 @@ import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.ClusterView.Reach;
 import dev.vedette.console.observe.Failover;
+import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,6 +44,7 @@ final class MasterRules {
         if (explained.isEmpty()) {
             rules.noMaster();
         }
+        rules.unguardedMasters();
         rules.replacedMasters();
         return rules.found;
     }
@@ -179,7 +181,7 @@ final class MasterRules {
         Optional<NodeView> lost =
                 servers.stream().filter(node -> node.role().equals("master")).findFirst();
         if (lost.isPresent()) {
-            notAnswering(lost.get(), ", the master,", "No sentinel guards it: promote a replica by REPLICAOF NO ONE.");
+            unguarded(lost.get());
             return;
         }
         add(
@@ -189,6 +191,31 @@ final class MasterRules {
                 "No server is a master; nothing can be written.",
                 "Make one of them the master by REPLICAOF NO ONE, and have the others follow it.",
                 servers.stream().map(NodeView::id).toList());
+    }
+
+    /** A silent master that replicas still wait for is an outage, however well the other families are. */
+    private void unguardedMasters() {
+        for (FamilyGroup family : FamilyGroup.of(view)) {
+            if (family.guarded() || view.reach() != Reach.SEES) {
+                continue;
+            }
+            NodeView master = family.servers().getFirst();
+            boolean explained =
+                    found.stream().anyMatch(condition -> condition.nodes().contains(master.id()))
+                            || view.failovers().stream()
+                                    .anyMatch(failover -> failover.oldMaster().equals(master.id()));
+            if (!explained
+                    && master.role().equals("master")
+                    && master.silent()
+                    && !master.isThere()
+                    && family.servers().stream().anyMatch(NodeView::isThere)) {
+                unguarded(master);
+            }
+        }
+    }
+
+    private void unguarded(NodeView master) {
+        notAnswering(master, ", the master,", "No sentinel guards it: promote a replica by REPLICAOF NO ONE.");
     }
 
     private void replacedMasters() {
@@ -204,8 +231,11 @@ final class MasterRules {
                 Severity.WARN,
                 "master-replaced",
                 "A replaced master is back",
-                Words.listed(ids) + (ids.size() == 1 ? " still thinks that it is" : " still think that they are")
-                        + " master and takes writes, which will not last. The master is " + first.replacedBy() + ".",
+                Words.listed(ids)
+                        + (ids.size() == 1
+                                ? " still thinks that it is master and takes"
+                                : " still think that they are master and take")
+                        + " writes, which will not last. The master is " + first.replacedBy() + ".",
                 "The sentinels make it a replica within seconds. If they do not: REPLICAOF "
                         + first.replacedBy().replace(':', ' ') + " at it.",
                 ids);

@@ -120,7 +120,7 @@ final class ServerRules {
                         && !blamed.contains(node.following().master())),
                 "A replica is out of touch",
                 "replicas are out of touch",
-                ids -> ids + " does not receive changes at present: the link to the master is down.",
+                ids -> "No changes reach " + ids + " at present: the link to the master is down.",
                 "Its log says why: the network, masterauth, or a data set that it cannot load.");
         add(
                 Severity.INFO,

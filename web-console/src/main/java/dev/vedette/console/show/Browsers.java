@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * The browsers that watch, each by a stream of server-sent events. A browser that keeps up gets each change; one that
@@ -25,10 +26,12 @@ final class Browsers {
 
     private static final class Browser {
         final HttpServerResponse response;
+        final BooleanSupplier admitted;
         long version = -1;
         long lastTakenMillis;
 
-        Browser(HttpServerResponse response, long nowMillis) {
+        Browser(HttpServerResponse response, BooleanSupplier admitted, long nowMillis) {
+            this.admitted = admitted;
             this.response = response;
             this.lastTakenMillis = nowMillis;
         }
@@ -46,11 +49,11 @@ final class Browsers {
     }
 
     /** Starts the stream: headers, the whole state, and from then on what changes. False if there are too many. */
-    boolean add(HttpServerResponse response, long nowMillis) {
+    boolean add(HttpServerResponse response, BooleanSupplier admitted, long nowMillis) {
         if (browsers.size() >= BROWSERS_MAX) {
             return false;
         }
-        Browser browser = new Browser(response, nowMillis);
+        Browser browser = new Browser(response, admitted, nowMillis);
         response.setChunked(true)
                 .putHeader("Content-Type", "text/event-stream; charset=utf-8")
                 .putHeader("Cache-Control", "no-store")
@@ -63,8 +66,14 @@ final class Browsers {
         return true;
     }
 
-    /** Sends the change that led to the present version. */
+    /** Sends the change that led to the present version, and ends the streams whose login has ended. */
     void push(JsonObject delta, long nowMillis) {
+        for (Browser browser : List.copyOf(browsers)) {
+            if (!browser.admitted.getAsBoolean()) {
+                browsers.remove(browser);
+                browser.response.end();
+            }
+        }
         if (browsers.isEmpty()) {
             return;
         }

@@ -2,8 +2,8 @@ package dev.vedette.console.show;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.ConsoleTls;
+import dev.vedette.console.access.Access;
 import dev.vedette.console.api.Api;
-import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.metrics.MonitoringRoutes;
@@ -16,9 +16,10 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
+import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The HTTP side of the console.
@@ -31,15 +32,12 @@ import java.util.function.LongSupplier;
  *   POST /api/command   {"node": "host:port", "line": "GET key"} to {"text": what redis-cli would show};
  *                       with "ask": true to {"question": ...} where the command would do harm
  *   GET  /health        {"status": "UP", ...}
- *   and what {@link MonitoringRoutes} has
+ *   and what {@link MonitoringRoutes} and {@link Access} have
  * </pre>
  *
  * <p>Owned by the console's event loop.
  */
 public final class ConsoleServer {
-
-    /** Longest body of a POST, in bytes. */
-    static final int BODY_BYTES_MAX = 256 << 10;
 
     private final HttpServer server;
     private final ClusterState cluster;
@@ -89,7 +87,23 @@ public final class ConsoleServer {
     /** As {@link #listen()}, with further routes. */
     public Future<Integer> listen(Consumer<Api> routes) {
         state.advance(cluster.view(clock.getAsLong()));
-        return server.requestHandler(router(routes)).listen().map(HttpServer::actualPort);
+        Router router = Router.router(vertx);
+        router.route().handler(this::admit);
+        return new Access(vertx, options, clock, log).mount(router).compose(api -> {
+            mountState(router, api);
+            routes.accept(api);
+            mountPage(router);
+            return server.requestHandler(router)
+                    .listen()
+                    .map(HttpServer::actualPort)
+                    .recover(this::cannotListen);
+        });
+    }
+
+    private Future<Integer> cannotListen(Throwable cause) {
+        return Future.failedFuture(new IOException(
+                "Console cannot listen on " + options.host() + ":" + options.port() + ": " + cause.getMessage(),
+                cause));
     }
 
     /** Shows the cluster as it is now to every browser. */
@@ -105,28 +119,28 @@ public final class ConsoleServer {
         return server.close();
     }
 
-    private Router router(Consumer<Api> routes) {
-        Router router = Router.router(vertx);
-        router.route().handler(this::admit);
+    private void mountState(Router router, Api api) {
         router.get("/health").handler(this::health);
-        router.route("/*").subRouter(MonitoringRoutes.ofConsole(vertx, cluster, clock));
-        router.get("/api/state").handler(this::state);
-        router.get("/api/headline").handler(this::headline);
-        router.get("/api/events").handler(this::events);
-        if (options.readOnly()) {
-            router.post("/api/command")
-                    .handler(context -> refuse(context, 403, "This console is read-only: the shell is off."));
+        if (options.access().protectMetrics()) {
+            router.route("/metrics").handler(api.demand(Role.VIEWER));
         } else {
-            router.post("/api/command")
-                    .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
-                    .handler(context -> command(context, shell));
+            router.get("/api/state").handler(this::summaryForOwnHost);
         }
-        AuditLog audit = (context, user, node, action, outcome) -> {
-            log.log(System.Logger.Level.INFO, "Console: " + action + " at " + node + ": " + outcome);
-            return Future.succeededFuture();
-        };
-        routes.accept(new Api(router, audit, options.readOnly()));
-        router.route("/api/*").handler(context -> refuse(context, 404, "No such resource."));
+        router.route("/*").subRouter(MonitoringRoutes.ofConsole(vertx, cluster, clock));
+        api.get("/api/state", Role.VIEWER, request -> {
+            show();
+            return Future.succeededFuture(state.full());
+        });
+        api.get(
+                "/api/headline",
+                Role.VIEWER,
+                request -> Future.succeededFuture(StateJson.headline(cluster.view(clock.getAsLong()))));
+        router.get("/api/events").handler(api.demand(Role.VIEWER)).handler(this::events);
+        api.post("/api/command", Role.OPERATOR, request -> shell.run(cluster.view(clock.getAsLong()), request));
+    }
+
+    private void mountPage(Router router) {
+        router.route("/api/*").handler(context -> Api.refuse(context, 404, "No such resource."));
         // The version is part of a library's path.
         router.route("/webjars/*")
                 .handler(new PageFiles(
@@ -137,25 +151,24 @@ public final class ConsoleServer {
                     System.Logger.Level.WARNING,
                     "Console request failed: " + context.request().path(),
                     context.failure());
-            refuse(context, 500, "The console failed to answer; its log says why.");
+            Api.refuse(context, 500, "The console failed to answer; its log says why.");
         });
-        router.errorHandler(413, context -> refuse(context, 413, "The command is too long."));
-        return router;
+        router.errorHandler(413, context -> Api.refuse(context, 413, "The command is too long."));
     }
 
     private void admit(RoutingContext context) {
         Gate.harden(context.response());
         String refusal = gate.refusal(context.request());
         if (refusal != null) {
-            refuse(context, 403, refusal);
+            Api.refuse(context, 403, refusal);
             return;
         }
-        new Caller("", Role.ADMINISTRATOR).attachTo(context);
+
         context.next();
     }
 
     private void health(RoutingContext context) {
-        answer(
+        Api.send(
                 context,
                 200,
                 new JsonObject()
@@ -164,46 +177,21 @@ public final class ConsoleServer {
                         .put("browsers", browsers.count()));
     }
 
-    private void state(RoutingContext context) {
-        show();
-        answer(context, 200, state.full());
-    }
-
-    private void headline(RoutingContext context) {
-        answer(context, 200, StateJson.headline(cluster.view(clock.getAsLong())));
+    /** Check scripts on the console's own host get a summary without a login: little more than /metrics tells anybody. */
+    private void summaryForOwnHost(RoutingContext context) {
+        boolean ownHost = Access.address(context).equals(options.host()) && !ConsoleOptions.isLoopback(options.host());
+        boolean proxied = Stream.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")
+                .anyMatch(context.request().headers()::contains);
+        if (Caller.of(context) == null && ownHost && !proxied) {
+            Api.send(context, 200, StateJson.summary(cluster.view(clock.getAsLong())));
+        } else {
+            context.next();
+        }
     }
 
     private void events(RoutingContext context) {
-        if (!browsers.add(context.response(), clock.getAsLong())) {
-            refuse(context, 503, "Too many browsers watch already.");
+        if (!browsers.add(context.response(), () -> Access.isStillAdmitted(context), clock.getAsLong())) {
+            Api.refuse(context, 503, "Too many browsers watch already.");
         }
-    }
-
-    private void command(RoutingContext context, Shell shell) {
-        JsonObject body;
-        try {
-            body = context.body().asJsonObject();
-        } catch (RuntimeException notJson) {
-            body = null;
-        }
-        if (body == null) {
-            refuse(context, 400, "The body is no JSON object.");
-            return;
-        }
-        shell.run(cluster.view(clock.getAsLong()), body)
-                .onSuccess(result -> answer(context, result.status(), result.body()))
-                .onFailure(context::fail);
-    }
-
-    private static void answer(RoutingContext context, int status, JsonObject body) {
-        context.response()
-                .setStatusCode(status)
-                .putHeader("Content-Type", "application/json; charset=utf-8")
-                .putHeader("Cache-Control", "no-store")
-                .end(body.toBuffer());
-    }
-
-    private static void refuse(RoutingContext context, int status, String reason) {
-        answer(context, status, new JsonObject().put("error", reason));
     }
 }

@@ -44,7 +44,9 @@ final class Gate {
             return "This console does not go by that name. Reach it by IP address, as localhost, or allow the name.";
         }
         String origin = request.getHeader("Origin");
-        if (origin != null && !origin.equalsIgnoreCase(request.scheme() + "://" + text(authority))) {
+        // A proxy in front may have added TLS. Another site cannot make a browser send this header.
+        String scheme = "https".equals(request.getHeader("X-Forwarded-Proto")) ? "https" : request.scheme();
+        if (origin != null && !origin.equalsIgnoreCase(scheme + "://" + text(authority))) {
             return "Requests from other sites are refused.";
         }
         String site = request.getHeader("Sec-Fetch-Site");

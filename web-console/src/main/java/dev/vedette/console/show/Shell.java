@@ -1,6 +1,9 @@
 package dev.vedette.console.show;
 
 import dev.vedette.console.Logins;
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Refusal;
+import dev.vedette.console.api.Role;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeView;
@@ -12,21 +15,13 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Runs a line typed into the shell at the chosen node and renders the answer as redis-cli would. */
 public final class Shell {
 
     /** Longest text sent to a browser, in characters; a longer one is cut, with a line that says so. */
     static final int TEXT_LENGTH_MAX = 512 << 10;
-
-    /**
-     * What the browser gets.
-     *
-     * @param status HTTP status: 200 whenever the node answered, with an error of its own or not
-     * @param body {@code text} and {@code millis}, or {@code error}, or a {@code question}: nothing has run, and will
-     *     when the same request comes again with the question as {@code agreed}
-     */
-    record Result(int status, JsonObject body) {}
 
     private final NodeCalls calls;
     private final System.Logger log;
@@ -37,8 +32,12 @@ public final class Shell {
         this.log = log;
     }
 
-    Future<Result> run(ClusterView view, JsonObject request) {
-        String id = text(request, "node");
+    /**
+     * Answers {@code text} and {@code millis}, also where the node replies with an error. Or answers a {@code question}:
+     * then nothing has run, and will when the same request comes again with the question as {@code agreed}.
+     */
+    Future<JsonObject> run(ClusterView view, ApiRequest request) {
+        String id = request.text("node");
         Optional<NodeView> node =
                 view.nodes().stream().filter(n -> n.id().equals(id)).findFirst();
         if (node.isEmpty()) {
@@ -48,42 +47,50 @@ public final class Shell {
             return refused(
                     409, "This node is known from others only; point the console at it (option nodes) to reach it.");
         }
-        List<String> arguments = Words.split(ByteText.encode(text(request, "line")));
+        List<String> arguments = Words.split(ByteText.encode(request.text("line")));
         if (arguments == null) {
             return refused(400, "Invalid argument(s): a quote is not closed, or goes on right after closing.");
         }
         if (arguments.isEmpty()) {
             return refused(400, "No command.");
         }
-        if (request.getValue("ask") instanceof Boolean ask && ask) {
+        Role needed = ShellRights.needed(arguments);
+        if (!request.may(needed)) {
+            request.audit(id, arguments, "refused");
+        }
+        request.require(needed);
+        if (request.body().getValue("ask") instanceof Boolean ask && ask) {
             // Asked anew if the node has another role than the operator was told of.
             String question = Caution.question(arguments, node.get());
-            if (!question.isEmpty() && !question.equals(text(request, "agreed"))) {
-                return Future.succeededFuture(new Result(200, new JsonObject().put("question", question)));
+            if (!question.isEmpty() && !question.equals(request.text("agreed"))) {
+                return Future.succeededFuture(new JsonObject().put("question", question));
             }
         }
         // The name only: arguments may be secrets.
         log.log(
                 System.Logger.Level.INFO,
                 "Console shell runs " + arguments.get(0).toUpperCase(Locale.ROOT) + " at " + id);
-        long startedNanos = System.nanoTime();
+        AtomicLong startedNanos = new AtomicLong();
         Logins.Login login =
-                new Logins.Login(ByteText.encode(text(request, "user")), ByteText.encode(text(request, "password")));
-        return calls.run(node.get(), arguments, login)
+                new Logins.Login(ByteText.encode(request.text("user")), ByteText.encode(request.text("password")));
+        return request.audited(id, arguments, () -> {
+                    startedNanos.set(System.nanoTime());
+                    return calls.run(node.get(), arguments, login);
+                })
                 .map(reply -> {
                     String text = CliText.of(arguments, reply);
                     if (text.length() > TEXT_LENGTH_MAX) {
                         text = text.substring(0, TEXT_LENGTH_MAX) + "\n(cut: the answer has " + text.length()
                                 + " characters)";
                     }
-                    return new Result(
-                            200,
-                            new JsonObject()
-                                    .put("text", text)
-                                    .put("isError", reply.isError())
-                                    .put("millis", (System.nanoTime() - startedNanos) / 1_000_000));
+                    return new JsonObject()
+                            .put("text", text)
+                            .put("isError", reply.isError())
+                            .put("millis", (System.nanoTime() - startedNanos.get()) / 1_000_000);
                 })
-                .recover(cause -> refused(502, "No answer from " + id + ": " + reason(cause)));
+                .recover(cause -> cause instanceof Refusal
+                        ? Future.failedFuture(cause)
+                        : refused(502, "No answer from " + id + ": " + reason(cause)));
     }
 
     private static String reason(Throwable cause) {
@@ -97,11 +104,7 @@ public final class Shell {
         return String.valueOf(cause.getMessage());
     }
 
-    private static String text(JsonObject request, String name) {
-        return request.getValue(name) instanceof String text ? text : "";
-    }
-
-    private static Future<Result> refused(int status, String reason) {
-        return Future.succeededFuture(new Result(status, new JsonObject().put("error", reason)));
+    private static Future<JsonObject> refused(int status, String reason) {
+        return Future.failedFuture(new Refusal(status, reason));
     }
 }

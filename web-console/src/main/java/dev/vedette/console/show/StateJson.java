@@ -2,6 +2,7 @@ package dev.vedette.console.show;
 
 import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.ConditionJson;
+import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.Headline;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
@@ -15,6 +16,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Writes the state of the cluster as JSON: whole, and as the difference from the version before.
  *
  * <p>A difference holds {@code version} and {@code base} (the version that it is to be applied to), {@code now},
- * {@code headline} and {@code families} if they changed, {@code nodes} that changed (whole, but without INFO), {@code info} (node to section to
+ * {@code headline}, {@code conditions} and {@code families} if they changed, {@code nodes} that changed (whole, but without INFO), {@code info} (node to section to
  * field; null means gone), {@code gone} (ids of nodes), {@code samples} (node to new samples), {@code failovers} that
  * changed (whole) and {@code events} that are new.
  *
@@ -41,6 +43,7 @@ final class StateJson {
     private final Map<String, Long> samplesSent = new HashMap<>();
     private Map<Long, Failover> failovers = new HashMap<>();
     private JsonArray families = new JsonArray();
+    private JsonArray shownConditions = new JsonArray();
     private long nextEvent;
 
     StateJson(ClusterState state, boolean readOnly) {
@@ -62,10 +65,17 @@ final class StateJson {
         if (!nextHeadline.equals(headline)) {
             delta.put("headline", headline(nextHeadline));
         }
-        JsonArray nextFamilies = ConditionJson.families(next);
+        List<Condition> conditions = Conditions.of(next);
+        JsonArray nextFamilies = ConditionJson.families(next, conditions);
         if (!nextFamilies.equals(families)) {
             families = nextFamilies;
             delta.put("families", families);
+        }
+        JsonArray nextConditions =
+                new JsonArray(conditions.stream().map(ConditionJson::of).toList());
+        if (!nextConditions.equals(shownConditions)) {
+            shownConditions = nextConditions;
+            delta.put("conditions", shownConditions);
         }
         Map<String, JsonObject> nextNodes = new LinkedHashMap<>();
         Map<String, InfoFields> nextInfos = new HashMap<>();
@@ -149,6 +159,7 @@ final class StateJson {
         return full.put("now", present.nowMillis())
                 .put("headline", headline(presentHeadline))
                 .put("families", families)
+                .put("conditions", shownConditions)
                 .put("nodes", allNodes)
                 .put("info", info)
                 .put("samples", samples)
@@ -159,6 +170,18 @@ final class StateJson {
     /** The headline alone, with the moment that it is of. */
     static JsonObject headline(ClusterView view) {
         return new JsonObject().put("now", view.nowMillis()).put("headline", headline(Headline.of(view)));
+    }
+
+    /** The headline, and of each node its role and when it was heard. */
+    static JsonObject summary(ClusterView view) {
+        JsonArray nodes = new JsonArray();
+        view.nodes()
+                .forEach(node -> nodes.add(new JsonObject()
+                        .put("id", node.id())
+                        .put("role", node.role())
+                        .put("seen", node.seenMillis())
+                        .put("silent", node.silent())));
+        return headline(view).put("nodes", nodes);
     }
 
     private JsonArray newSamples(String id) {

@@ -54,6 +54,17 @@ class ConditionsTest {
     }
 
     @Test
+    void aLostMasterWithoutSentinelsIsAnAlertBesideHealthyFamilies() {
+        report("h:1", NodeStatus.SERVER, "role:master");
+        nowMillis += 20_000;
+        family("", "", "");
+        report("h:2", NodeStatus.SERVER, "role:slave|master_host:h|master_port:1|master_link_status:down");
+        state.tick(nowMillis);
+
+        assertEquals(List.of("master-silent"), codes());
+    }
+
+    @Test
     void nothingIsWrongWithAHealthyFamily() {
         family("", "", "");
 

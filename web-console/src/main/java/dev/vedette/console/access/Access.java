@@ -1,0 +1,129 @@
+package dev.vedette.console.access;
+
+import dev.vedette.console.AccessOptions;
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.api.Api;
+import dev.vedette.console.api.Role;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.function.LongSupplier;
+
+/** Decides whether the console needs a login, and sets up what that takes. */
+public final class Access {
+
+    private static final String AUDIT_FILE = "console-audit.log";
+    private static final String FIRST_USER = "admin";
+    private static final long RELOAD_MILLIS = 1000;
+
+    private final Vertx vertx;
+    private final ConsoleOptions options;
+    private final LongSupplier clock;
+    private final System.Logger log;
+    private final AuditFile audit;
+    private String usersProblem = "";
+
+    public Access(Vertx vertx, ConsoleOptions options, LongSupplier clock, System.Logger log) {
+        this.vertx = vertx;
+        this.options = options;
+        this.clock = clock;
+        this.log = log;
+        this.audit = new AuditFile(vertx, options.besideHistory(AUDIT_FILE), options.needsLogin(), clock, log);
+    }
+
+    /**
+     * Reads the files and mounts the routes for logins, users and the audit log. Routes that are added afterwards know
+     * their caller. Fails if the users file cannot be read.
+     */
+    public Future<Api> mount(Router router) {
+        return vertx.executeBlocking(() -> {
+                    audit.restore();
+                    return options.needsLogin() ? openUsers() : new Users(null);
+                })
+                .map(users -> mount(router, users));
+    }
+
+    private Api mount(Router router, Users users) {
+        Api api = new Api(router, audit, options.readOnly());
+        // Read-only concerns the nodes: such a console still has users to manage.
+        Api own = new Api(router, audit, false);
+        PasswordCheck passwords = new PasswordCheck(vertx, users, audit, clock);
+        LoginRoutes logins = new LoginRoutes(options, users, passwords, new Sessions(clock), audit);
+        logins.mount(router);
+        own.get(
+                "/api/audit",
+                Role.ADMINISTRATOR,
+                request -> Future.succeededFuture(new JsonObject().put("entries", audit.recent())));
+        if (options.needsLogin()) {
+            new UserRoutes(vertx, users, passwords, logins, audit).mount(own);
+            reloadSoon(users);
+        }
+        AccessOptions.OpenId openId = options.access().openId();
+        if (openId != null) {
+            new SsoRoutes(new OpenIdProvider(vertx, openId, clock), openId.redirectUrl(), logins, audit, log)
+                    .mount(router);
+        }
+        return api;
+    }
+
+    private Users openUsers() throws IOException {
+        Users users = new Users(options.usersFile());
+        users.reload();
+        if (!users.all().isEmpty()) {
+            return users;
+        }
+        String password = HexFormat.of().formatHex(Tokens.bytes(12));
+        Account first = Account.create(FIRST_USER, Role.ADMINISTRATOR, password);
+        try {
+            users.put(first);
+        } catch (IOException e) {
+            if (options.access().usersFile() != null) {
+                throw e;
+            }
+            log.log(
+                    System.Logger.Level.WARNING,
+                    "Console " + e.getMessage() + ". Users last until it ends; give it a --dir that it may write to.");
+            users = new Users(null);
+            users.put(first);
+        }
+        log.log(
+                System.Logger.Level.WARNING,
+                "Console has made its first administrator and shows this only once. User: " + FIRST_USER + " Password: "
+                        + password);
+        return users;
+    }
+
+    private void reloadSoon(Users users) {
+        vertx.setTimer(
+                RELOAD_MILLIS,
+                fired -> vertx.executeBlocking(() -> {
+                            users.reload();
+                            return users;
+                        })
+                        .onComplete(done -> {
+                            String problem =
+                                    done.failed() ? String.valueOf(done.cause().getMessage()) : "";
+                            if (done.failed() && !problem.equals(usersProblem)) {
+                                log.log(System.Logger.Level.WARNING, "Console keeps the users that it had: " + problem);
+                            }
+                            usersProblem = problem;
+                            reloadSoon(users);
+                        }));
+    }
+
+    /** Whether the login of a request that stays open, such as an event stream, still holds. */
+    public static boolean isStillAdmitted(RoutingContext context) {
+        return LoginRoutes.isStillAdmitted(context);
+    }
+
+    /** The peer's address. Forwarding headers are not believed. */
+    public static String address(RoutingContext context) {
+        SocketAddress peer = context.request().remoteAddress();
+        return peer == null ? "" : peer.hostAddress();
+    }
+}

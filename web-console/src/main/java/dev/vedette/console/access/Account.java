@@ -1,0 +1,63 @@
+package dev.vedette.console.access;
+
+import dev.vedette.console.api.Caller;
+import dev.vedette.console.api.Role;
+import io.vertx.ext.auth.hashing.HashingStrategy;
+import java.util.Base64;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * A line of the users file.
+ *
+ * @param hash salted PBKDF2-HMAC-SHA512 of the password, as vertx-auth writes it
+ */
+public record Account(String name, Role role, String hash) {
+
+    private static final int PASSWORD_LENGTH_MIN = 8;
+    private static final int PASSWORD_LENGTH_MAX = 256;
+    private static final String ITERATIONS = "210000";
+    /** Without a colon, which ends the name in Basic credentials and marks the users of single sign-on. */
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}._@-]{1,64}");
+
+    private static final Pattern HASH =
+            Pattern.compile("\\$pbkdf2\\$it=[1-9]\\d{0,6}\\$[A-Za-z0-9+/]{24}\\$[A-Za-z0-9+/=]+");
+    private static final HashingStrategy HASHING = HashingStrategy.load();
+
+    /** Takes as long to check as a real account, and accepts no password. */
+    static final Account DECOY =
+            new Account("decoy", Role.VIEWER, "$pbkdf2$it=" + ITERATIONS + "$" + "A".repeat(24) + "$" + "A".repeat(86));
+
+    public Account {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("A name has up to 64 letters, digits, dots, dashes, underscores or @.");
+        }
+        if (!HASH.matcher(hash).matches()) {
+            throw new IllegalArgumentException("The password must be a hash; vedette-console --set-user writes one.");
+        }
+    }
+
+    /** Hashes the password, which is slow by design. */
+    public static Account create(String name, Role role, String password) {
+        if (password.length() < PASSWORD_LENGTH_MIN || password.length() > PASSWORD_LENGTH_MAX) {
+            throw new IllegalArgumentException(
+                    "A password has " + PASSWORD_LENGTH_MIN + " to " + PASSWORD_LENGTH_MAX + " characters.");
+        }
+        String salt = Base64.getEncoder().encodeToString(Tokens.bytes(18));
+        return new Account(name, role, HASHING.hash("pbkdf2", Map.of("it", ITERATIONS), salt, password));
+    }
+
+    /** As slow as {@link #create}. */
+    boolean accepts(String password) {
+        return !password.isEmpty() && HASHING.verify(hash, password);
+    }
+
+    Caller caller() {
+        return new Caller(name, role);
+    }
+
+    @Override
+    public String toString() {
+        return name + " (" + role.label() + ")";
+    }
+}

@@ -1,0 +1,170 @@
+package dev.vedette.console.access;
+
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.api.Api;
+import dev.vedette.console.api.AuditLog;
+import dev.vedette.console.api.Caller;
+import dev.vedette.console.api.Refusal;
+import dev.vedette.console.api.Role;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the caller of each request, by session cookie or Basic credentials.
+ *
+ * <pre>
+ *   GET  /api/session   who the caller is, and how one can log in
+ *   POST /api/login     {"name", "password"}; sets the cookie
+ *   POST /api/logout
+ * </pre>
+ *
+ * <p>No answer asks for Basic credentials, since a browser would keep sending them after a logout.
+ */
+final class LoginRoutes {
+
+    private static final String BASIC = "Basic ";
+    private static final String SESSION_COOKIE = "session";
+    private static final String ADMITTED = LoginRoutes.class.getName();
+    private static final int BODY_BYTES_MAX = 4096;
+
+    private final ConsoleOptions options;
+    private final Users users;
+    private final PasswordCheck passwords;
+    private final Sessions sessions;
+    private final AuditLog audit;
+    private final Optional<Caller> anonymous;
+
+    LoginRoutes(ConsoleOptions options, Users users, PasswordCheck passwords, Sessions sessions, AuditLog audit) {
+        this.options = options;
+        this.users = users;
+        this.passwords = passwords;
+        this.sessions = sessions;
+        this.audit = audit;
+        this.anonymous = Optional.ofNullable(
+                        options.needsLogin() ? options.access().anonymous() : Role.ADMINISTRATOR)
+                .map(role -> new Caller("", role));
+    }
+
+    void mount(Router router) {
+        router.route("/api/*").handler(this::identify);
+        if (options.access().protectMetrics()) {
+            router.route("/metrics").handler(this::identify);
+        }
+        router.get("/api/session").handler(this::session);
+        router.post("/api/login")
+                .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
+                .handler(context -> Api.serve(context, () -> logIn(context)));
+        router.post("/api/logout").handler(this::logOut);
+    }
+
+    private void identify(RoutingContext context) {
+        String[] basic = basicCredentials(context.request().getHeader("Authorization"));
+        // A browser sends Basic credentials only for a proxy in front of the console.
+        boolean browser = context.request().getHeader("Sec-Fetch-Site") != null;
+        if (basic.length != 2 || browser || !options.needsLogin()) {
+            String token = Cookies.read(context, SESSION_COOKIE);
+            admit(context, () -> sessions.caller(token).or(() -> anonymous));
+            return;
+        }
+        context.request().pause();
+        passwords.check(context, basic[0], basic[1]).onComplete(done -> {
+            if (done.succeeded()) {
+                admit(context, () -> current(done.result()));
+            } else {
+                Api.fail(context, done.cause());
+            }
+            if (!context.request().isEnded()) {
+                context.request().resume();
+            }
+        });
+    }
+
+    private static String[] basicCredentials(@Nullable String header) {
+        try {
+            return header == null || !header.regionMatches(true, 0, BASIC, 0, BASIC.length())
+                    ? new String[0]
+                    : new String(
+                                    Base64.getDecoder()
+                                            .decode(header.substring(BASIC.length())
+                                                    .strip()),
+                                    StandardCharsets.UTF_8)
+                            .split(":", 2);
+        } catch (IllegalArgumentException notBase64) {
+            return new String[0];
+        }
+    }
+
+    private static void admit(RoutingContext context, Supplier<Optional<Caller>> lookup) {
+        Optional<Caller> caller = lookup.get();
+        caller.ifPresent(known -> known.attachTo(context));
+        context.put(ADMITTED, (BooleanSupplier) () -> lookup.get().equals(caller));
+        context.next();
+    }
+
+    static boolean isStillAdmitted(RoutingContext context) {
+        return context.<BooleanSupplier>get(ADMITTED).getAsBoolean();
+    }
+
+    /** The user with their present role, as long as the password is the one that was checked. */
+    private Optional<Caller> current(Account checked) {
+        return users.find(checked.name())
+                .filter(now -> now.hash().equals(checked.hash()))
+                .map(Account::caller);
+    }
+
+    private void session(RoutingContext context) {
+        Caller caller = Caller.of(context);
+        Api.send(
+                context,
+                200,
+                new JsonObject()
+                        .put("name", caller == null ? "" : caller.name())
+                        .put("role", caller == null ? "" : caller.role().label())
+                        .put(
+                                "hasPassword",
+                                caller != null && users.find(caller.name()).isPresent())
+                        .put("logins", options.needsLogin())
+                        .put("sso", options.access().openId() != null)
+                        .put("readOnly", options.readOnly()));
+    }
+
+    private Future<JsonObject> logIn(RoutingContext context) {
+        JsonObject body = Api.body(context);
+        if (!(body.getValue("name") instanceof String name)
+                || !(body.getValue("password") instanceof String password)) {
+            throw new Refusal(400, "Give a name and a password.");
+        }
+        return passwords.check(context, name, password).map(account -> {
+            begin(context, account);
+            return new JsonObject().put("name", name).put("role", account.role().label());
+        });
+    }
+
+    void begin(RoutingContext context, Account account) {
+        begin(context, account.name(), () -> current(account));
+    }
+
+    /** Does not wait for the audit log: a full disk must not keep people from seeing the state. */
+    void begin(RoutingContext context, String user, Supplier<Optional<Caller>> caller) {
+        sessions.end(Cookies.read(context, SESSION_COOKIE));
+        Cookies.write(context, SESSION_COOKIE, sessions.begin(user, caller), Sessions.LIFETIME_MILLIS);
+        audit.record(context, user, "", "log in", "done");
+    }
+
+    private void logOut(RoutingContext context) {
+        String token = Cookies.read(context, SESSION_COOKIE);
+        sessions.caller(token).ifPresent(caller -> audit.record(context, caller.name(), "", "log out", "done"));
+        sessions.end(token);
+        Cookies.write(context, SESSION_COOKIE, "", 0);
+        Api.send(context, 200, new JsonObject());
+    }
+}

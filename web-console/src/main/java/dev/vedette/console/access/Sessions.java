@@ -1,0 +1,58 @@
+package dev.vedette.console.access;
+
+import dev.vedette.console.api.Caller;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The logins of browsers. They end after twelve hours, at logout, with the user's password, and with the console. */
+final class Sessions {
+
+    static final long LIFETIME_MILLIS = 12 * 3600_000L;
+    static final int PER_USER_MAX = 50;
+
+    private record Session(String user, long endMillis, Supplier<Optional<Caller>> caller) {}
+
+    /** Oldest first. */
+    private final Map<String, Session> byToken = new LinkedHashMap<>();
+
+    private final LongSupplier clock;
+
+    Sessions(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * Begins a session and returns its token.
+     *
+     * @param caller asked at each request, so that a change to the user counts at once
+     */
+    String begin(String user, Supplier<Optional<Caller>> caller) {
+        long nowMillis = clock.getAsLong();
+        byToken.values().removeIf(session -> session.endMillis() <= nowMillis);
+        List<String> own = byToken.entrySet().stream()
+                .filter(entry -> entry.getValue().user().equals(user))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (own.size() >= PER_USER_MAX) {
+            end(own.getFirst());
+        }
+        String token = Tokens.random();
+        byToken.put(token, new Session(user, nowMillis + LIFETIME_MILLIS, caller));
+        return token;
+    }
+
+    Optional<Caller> caller(String token) {
+        Session session = byToken.get(token);
+        return session == null || session.endMillis() <= clock.getAsLong()
+                ? Optional.empty()
+                : session.caller().get();
+    }
+
+    void end(String token) {
+        byToken.remove(token);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.vedette.console.access;
+
+import dev.vedette.console.api.Api;
+import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.AuditLog;
+import dev.vedette.console.api.Refusal;
+import dev.vedette.console.api.Role;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/**
+ * Changes to the users file.
+ *
+ * <pre>
+ *   GET  /api/users
+ *   POST /api/users         {"name", "role", "password"}; without a password, changes the role only
+ *   POST /api/users/remove  {"name"}
+ *   POST /api/password      {"old", "password"}: the caller's own
+ * </pre>
+ */
+record UserRoutes(Vertx vertx, Users users, PasswordCheck passwords, LoginRoutes logins, AuditLog audit) {
+
+    void mount(Api api) {
+        api.get("/api/users", Role.ADMINISTRATOR, request -> Future.succeededFuture(list()));
+        api.post("/api/users", Role.ADMINISTRATOR, this::set);
+        api.post("/api/users/remove", Role.ADMINISTRATOR, this::remove);
+        api.post("/api/password", Role.VIEWER, this::changePassword);
+    }
+
+    private JsonObject list() {
+        JsonArray list = new JsonArray();
+        users.all()
+                .forEach(account -> list.add(new JsonObject()
+                        .put("name", account.name())
+                        .put("role", account.role().label())));
+        return new JsonObject().put("users", list);
+    }
+
+    private Future<JsonObject> set(ApiRequest request) {
+        String name = request.text("name");
+        String role = request.text("role");
+        String password = request.text("password");
+        return change(
+                request,
+                (password.isEmpty() ? "set role of " : "set password and role of ") + name + ": " + role,
+                () -> {
+                    if (password.isEmpty()) {
+                        users.update(name, old -> new Account(name, Role.of(role), old.hash()));
+                    } else {
+                        users.put(Account.create(name, Role.of(role), password));
+                    }
+                    return list();
+                });
+    }
+
+    private Future<JsonObject> remove(ApiRequest request) {
+        String name = request.text("name");
+        if (users.find(name).isEmpty()) {
+            throw new Refusal(404, "There is no such user.");
+        }
+        return change(request, "remove user " + name, () -> {
+            users.remove(name);
+            return list();
+        });
+    }
+
+    /** Ends the user's other sessions. */
+    private Future<JsonObject> changePassword(ApiRequest request) {
+        String name = request.caller().name();
+        String password = request.text("password");
+        return passwords
+                .check(request.context(), name, request.text("old"))
+                .compose(checked -> change(
+                        request,
+                        "change own password",
+                        () -> users.update(name, old -> Account.create(name, old.role(), password))))
+                .map(account -> {
+                    logins.begin(request.context(), account);
+                    return new JsonObject();
+                });
+    }
+
+    /** Recorded afterwards: taking a user's rights away must work even while the audit file does not. */
+    private <T> Future<T> change(ApiRequest request, String action, Callable<T> change) {
+        return vertx.executeBlocking(change)
+                .onSuccess(changed ->
+                        audit.record(request.context(), request.caller().name(), "", action, "done"))
+                .recover(cause -> Future.failedFuture(
+                        switch (cause) {
+                            case IllegalArgumentException wrong -> new Refusal(400, String.valueOf(wrong.getMessage()));
+                            case IOException disk -> new Refusal(503, "Nothing was changed: " + disk.getMessage());
+                            default -> cause;
+                        }));
+    }
+}

@@ -1,0 +1,139 @@
+package dev.vedette.console.access;
+
+import dev.vedette.console.api.Role;
+import dev.vedette.console.disk.JsonLines;
+import dev.vedette.wire.file.ConfigurationFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The users file: a line {@code name role hash} for each user, and comments that begin with #.
+ *
+ * <p>Thread-safe. Lookups do not block; {@link #reload} and changes do. A change starts from what the file says now, so
+ * edits by hand and comments survive it.
+ */
+public final class Users {
+
+    private final @Nullable Path file;
+    private volatile Map<String, Account> accounts = Map.of();
+    private List<String> lines = List.of();
+
+    /**
+     * Knows nobody before the first reload or change.
+     *
+     * @param file null keeps the users in memory only
+     */
+    public Users(@Nullable Path file) {
+        this.file = file;
+    }
+
+    Optional<Account> find(String name) {
+        return Optional.ofNullable(accounts.get(name));
+    }
+
+    Collection<Account> all() {
+        return accounts.values();
+    }
+
+    /** Reads the file; if that fails the users stay as they were. A missing file has no users. */
+    synchronized void reload() throws IOException {
+        if (file == null) {
+            return;
+        }
+        List<String> read;
+        try {
+            read = Files.notExists(file)
+                    ? List.of()
+                    : new String(new ConfigurationFile(file).read(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList();
+        } catch (IOException e) {
+            throw new IOException("cannot read " + file + ": " + ConfigurationFile.reason(e), e);
+        }
+        accounts = parse(read);
+        lines = read;
+    }
+
+    /** Adds a user, or replaces the one of that name. */
+    public void put(Account account) throws IOException {
+        replace(account.name(), List.of(account.name() + " " + account.role().label() + " " + account.hash()));
+    }
+
+    /** Changes a user who exists, with no other change in between. */
+    synchronized Account update(String name, UnaryOperator<Account> change) throws IOException {
+        reload();
+        Account changed = change.apply(find(name)
+                .orElseThrow(() -> new IllegalArgumentException("There is no such user; a new one needs a password.")));
+        put(changed);
+        return changed;
+    }
+
+    void remove(String name) throws IOException {
+        replace(name, List.of());
+    }
+
+    private synchronized void replace(String name, List<String> replacement) throws IOException {
+        reload();
+        List<String> next = new ArrayList<>(lines);
+        int at = accounts.containsKey(name)
+                ? lines.stream().map(line -> words(line)[0]).toList().indexOf(name)
+                : next.size();
+        if (at < next.size()) {
+            next.remove(at);
+        }
+        next.addAll(at, replacement);
+        Map<String, Account> parsed = parse(next);
+        if (hasAdministrator(accounts) && !hasAdministrator(parsed)) {
+            throw new IllegalArgumentException("The last administrator must stay one.");
+        }
+        if (file != null) {
+            try {
+                JsonLines.createPrivate(file);
+                new ConfigurationFile(file).write((String.join("\n", next) + "\n").getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new IOException("cannot write " + file + ": " + ConfigurationFile.reason(e), e);
+            }
+        }
+        lines = next;
+        accounts = parsed;
+    }
+
+    private static boolean hasAdministrator(Map<String, Account> accounts) {
+        return accounts.values().stream().anyMatch(account -> account.role() == Role.ADMINISTRATOR);
+    }
+
+    private static String[] words(String line) {
+        return line.strip().split("\\s+");
+    }
+
+    /** Errors name the line but never quote it: it may hold a password in the clear. */
+    private Map<String, Account> parse(List<String> text) throws IOException {
+        Map<String, Account> parsed = new TreeMap<>();
+        for (int i = 0; i < text.size(); i++) {
+            String[] words = words(text.get(i));
+            if (words[0].isEmpty() || words[0].startsWith("#")) {
+                continue;
+            }
+            String where = file + ", line " + (i + 1) + ": ";
+            if (words.length != 3 || parsed.containsKey(words[0])) {
+                throw new IOException(where + "expected a name not used before, a role and a hash");
+            }
+            try {
+                parsed.put(words[0], new Account(words[0], Role.of(words[1]), words[2]));
+            } catch (IllegalArgumentException e) {
+                throw new IOException(where + e.getMessage(), e);
+            }
+        }
+        return parsed;
+    }
+}

@@ -1,0 +1,129 @@
+package dev.vedette.console.history;
+
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.api.Api;
+import dev.vedette.console.api.Role;
+import dev.vedette.console.disk.Journal;
+import dev.vedette.console.observe.ClusterView;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Feeds trends and alerts, keeps them on disk and serves them.
+ *
+ * <pre>
+ *   GET /api/history?seconds=SPAN&amp;from=MILLIS   rows of the finest trend that covers the span, a page at a time
+ *   GET /api/alerts?after=ID
+ * </pre>
+ */
+public final class Recorder {
+
+    private static final String DIRECTORY = "console-history";
+    private static final int PAGE_ROWS = 200;
+
+    /** Finest first. */
+    private final List<Trend> trends = List.of(
+            new Trend(Duration.ofMinutes(10), Duration.ofSeconds(2)),
+            new Trend(Duration.ofHours(1), Duration.ofSeconds(10)),
+            new Trend(Duration.ofDays(1), Duration.ofMinutes(2)));
+
+    private final Map<Trend, Journal> journals = new HashMap<>();
+    private final Vertx vertx;
+    private final Alerts alerts;
+    private final @Nullable Journal alertJournal;
+    private final List<Webhook> webhooks;
+
+    public Recorder(Vertx vertx, ConsoleOptions options, long nowMillis, System.Logger log) {
+        this.vertx = vertx;
+        this.alerts = new Alerts(nowMillis);
+        this.webhooks = options.webhooks().stream()
+                .map(url -> new Webhook(vertx, URI.create(url), log))
+                .toList();
+        Path directory = options.besideHistory(DIRECTORY);
+        this.alertJournal = directory == null ? null : new Journal(vertx, directory, "alerts", Alerts.KEEP_MILLIS, log);
+        if (directory != null) {
+            for (Trend trend : trends) {
+                journals.put(
+                        trend,
+                        new Journal(
+                                vertx,
+                                directory,
+                                "figures-" + trend.spanMillis() / 60_000 + "m",
+                                trend.spanMillis(),
+                                log));
+            }
+        }
+    }
+
+    /** Reads what earlier runs kept. Nothing else may be called before it completes. */
+    public Future<Void> restore() {
+        return vertx.executeBlocking(() -> {
+                    // A trend's last row was never written; the rows of the finer ones make up for it.
+                    journals.forEach((trend, journal) ->
+                            journal.replay(row -> trends.subList(trends.indexOf(trend), trends.size())
+                                    .forEach(coarser -> coarser.restore(row))));
+                    if (alertJournal != null) {
+                        alertJournal.replay(entry -> alerts.restore(Alert.of(entry)));
+                    }
+                    return trends;
+                })
+                .mapEmpty();
+    }
+
+    /** To be called each second. Completes when what is new has been written. */
+    public Future<Void> record(ClusterView view) {
+        List<Future<Void>> writes = new ArrayList<>();
+        for (Trend trend : trends) {
+            Optional<JsonObject> completed = trend.sample(view);
+            Journal journal = journals.get(trend);
+            if (journal != null && completed.isPresent()) {
+                writes.add(journal.append(view.nowMillis(), completed.get()));
+            }
+        }
+        for (Alert alert : alerts.observe(view)) {
+            webhooks.forEach(webhook -> webhook.send(alert));
+            if (alertJournal != null) {
+                writes.add(alertJournal.append(view.nowMillis(), alert.json()));
+            }
+        }
+        return Future.all(writes).mapEmpty();
+    }
+
+    public void mount(Api api) {
+        long secondsMax = trends.getLast().spanMillis() / 1000;
+        api.get(
+                "/api/history",
+                Role.VIEWER,
+                request -> Future.succeededFuture(history(
+                        request.number("seconds", secondsMax, 1, secondsMax),
+                        request.number("from", 0, 0, Long.MAX_VALUE))));
+        api.get(
+                "/api/alerts",
+                Role.VIEWER,
+                request -> Future.succeededFuture(
+                        new JsonObject().put("alerts", alertsAfter(request.number("after", 0, 0, Long.MAX_VALUE)))));
+    }
+
+    JsonObject history(long seconds, long fromMillis) {
+        return trends.stream()
+                .filter(trend -> trend.spanMillis() >= seconds * 1000)
+                .findFirst()
+                .orElseThrow()
+                .from(fromMillis, PAGE_ROWS);
+    }
+
+    JsonArray alertsAfter(long id) {
+        return new JsonArray(alerts.after(id).stream().map(Alert::json).toList());
+    }
+}

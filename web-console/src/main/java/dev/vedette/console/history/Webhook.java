@@ -1,0 +1,111 @@
+package dev.vedette.console.history;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+
+/**
+ * Posts alerts to a URL, in order. A call that fails is repeated with growing pauses, so a receiver may see an id twice.
+ * The log names the host only, since the rest of such a URL is often a secret.
+ */
+final class Webhook {
+
+    private static final int WAITING_MAX = 500;
+    private static final long TIMEOUT_MILLIS = 10_000;
+    private static final long PAUSE_MILLIS_MIN = 500;
+    private static final long PAUSE_MILLIS_MAX = 30_000;
+
+    private final Vertx vertx;
+    private final HttpClient client;
+    private final URI url;
+    private final System.Logger log;
+    private final Deque<Alert> waiting = new ArrayDeque<>();
+    private boolean sending;
+
+    Webhook(Vertx vertx, URI url, System.Logger log) {
+        this.vertx = vertx;
+        this.client = vertx.createHttpClient(new HttpClientOptions().setKeepAlive(false));
+        this.url = url;
+        this.log = log;
+    }
+
+    void send(Alert alert) {
+        if (waiting.size() >= WAITING_MAX) {
+            warn("is too far behind; dropped alert " + waiting.removeFirst().id());
+        }
+        waiting.addLast(alert);
+        if (!sending) {
+            next();
+        }
+    }
+
+    private void next() {
+        sending = !waiting.isEmpty();
+        if (sending) {
+            deliver(waiting.removeFirst(), PAUSE_MILLIS_MIN);
+        }
+    }
+
+    private void deliver(Alert alert, long pauseMillis) {
+        post(alert).onComplete(done -> {
+            if (done.failed() || done.result() >= 500 || done.result() == 408 || done.result() == 429) {
+                if (pauseMillis == PAUSE_MILLIS_MIN) {
+                    // Not the exception's message, which may quote the path.
+                    warn("failed ("
+                            + (done.failed() ? done.cause().getClass().getSimpleName() : "status " + done.result())
+                            + "); retrying until it works");
+                }
+                vertx.setTimer(pauseMillis, fired -> deliver(alert, Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX)));
+                return;
+            }
+            if (done.result() >= 300) {
+                warn("refused alert " + alert.id() + " with status " + done.result());
+            }
+            next();
+        });
+    }
+
+    private Future<Integer> post(Alert alert) {
+        RequestOptions options = new RequestOptions()
+                .setMethod(HttpMethod.POST)
+                .setAbsoluteURI(url.toString())
+                .setConnectTimeout(TIMEOUT_MILLIS)
+                .setIdleTimeout(TIMEOUT_MILLIS)
+                .putHeader("Content-Type", "application/json");
+        if (url.getUserInfo() != null) {
+            options.putHeader(
+                    "Authorization",
+                    "Basic "
+                            + Base64.getEncoder()
+                                    .encodeToString(url.getUserInfo().getBytes(StandardCharsets.UTF_8)));
+        }
+        return client.request(options)
+                .compose(request -> request.send(
+                                alert.json().put("text", text(alert)).toBuffer())
+                        .map(response -> {
+                            // Only the status counts; a body that never ends must not hold the connection.
+                            response.exceptionHandler(closed -> {});
+                            request.connection().close();
+                            return response.statusCode();
+                        }));
+    }
+
+    /** One line for chat services, which would take angle brackets for links and mentions. */
+    private static String text(Alert alert) {
+        String line = (alert.kind() == Alert.Kind.RESOLVED ? "Resolved: " : "")
+                + alert.condition().title() + ". " + alert.condition().text();
+        return line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    }
+
+    private void warn(String what) {
+        log.log(System.Logger.Level.WARNING, "Console's webhook at " + url.getHost() + " " + what);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.vedette.console.show;
+
+import dev.vedette.console.api.Role;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The role that a command needs in the shell. */
+final class ShellRights {
+
+    /** They empty, stop or reconfigure a server, reveal its passwords, or run code that could. */
+    private static final Set<String> ADMINISTRATIVE = Set.of(
+            "FLUSHALL",
+            "FLUSHDB",
+            "SWAPDB",
+            "SHUTDOWN",
+            "REPLICAOF",
+            "SLAVEOF",
+            "DEBUG",
+            "PFDEBUG",
+            "CONFIG",
+            "MIGRATE",
+            "EVAL",
+            "EVALSHA",
+            "FCALL",
+            "SYNC",
+            "PSYNC",
+            "REPLCONF");
+
+    /** Of these commands, operators get the listed subcommands only. */
+    private static final Map<String, Set<String>> FOR_OPERATORS = Map.of(
+            "ACL", Set.of("WHOAMI", "CAT"),
+            "MODULE", Set.of("LIST"),
+            "SCRIPT", Set.of("EXISTS", "KILL"),
+            "FUNCTION", Set.of("LIST", "STATS", "KILL"),
+            "CLUSTER", Set.of("INFO", "NODES", "SLOTS", "SHARDS", "KEYSLOT", "MYID"),
+            "SENTINEL",
+                    Set.of(
+                            "MASTERS",
+                            "MASTER",
+                            "REPLICAS",
+                            "SLAVES",
+                            "SENTINELS",
+                            "GET-MASTER-ADDR-BY-NAME",
+                            "CKQUORUM",
+                            "MYID",
+                            "INFO-CACHE",
+                            "FAILOVER"));
+
+    private static final Pattern PLAIN_NAME = Pattern.compile("[A-Z_]+");
+
+    private ShellRights() {}
+
+    static Role needed(List<String> command) {
+        String name = command.getFirst().toUpperCase(Locale.ROOT);
+        String first = command.size() > 1 ? command.get(1).toUpperCase(Locale.ROOT) : "";
+        Set<String> allowed = FOR_OPERATORS.get(name);
+        boolean administrative = ADMINISTRATIVE.contains(name)
+                || allowed != null && !allowed.contains(first)
+                // What a module's command does is not known here.
+                || !PLAIN_NAME.matcher(name).matches()
+                // Sentinels take their configuration from this channel.
+                || name.equals("PUBLISH") && first.startsWith("__SENTINEL__");
+        return administrative ? Role.ADMINISTRATOR : Role.OPERATOR;
+    }
+}

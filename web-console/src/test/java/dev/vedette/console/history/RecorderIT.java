@@ -1,0 +1,186 @@
+package dev.vedette.console.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.observe.ClusterState;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.wire.bus.NodeStatus;
+import dev.vedette.wire.testing.Eventually;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** History and alerts on a virtual clock, with real files and a real receiver. */
+class RecorderIT {
+
+    private static final String FAILED_SAVE = "rdb_last_bgsave_status:err";
+    private static final long DAY_SECONDS = 86_400;
+
+    @TempDir
+    Path directory;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final Context loop = vertx.getOrCreateContext();
+    private final ClusterState state = new ClusterState(3500, 0, host -> true);
+    private long nowMillis = Duration.ofDays(100).toMillis();
+
+    @AfterEach
+    void close() {
+        vertx.close().await();
+    }
+
+    private Recorder start(String... webhooks) {
+        ConsoleOptions options = new ConsoleOptions()
+                .withHistoryFile(directory.resolve("failovers.json").toString())
+                .withWebhooks(List.of(webhooks));
+        Recorder recorder = new Recorder(vertx, options, nowMillis, System.getLogger("console"));
+        recorder.restore().await();
+        return recorder;
+    }
+
+    /** Lets seconds pass in which a master reports these fields; with null it is silent. */
+    private void pass(Recorder recorder, int seconds, @Nullable String fields) {
+        for (int i = 0; i < seconds; i++) {
+            nowMillis += 1000;
+            if (fields != null) {
+                state.reported(
+                        new NodeStatus("<b>:1", NodeStatus.SERVER, 0, "role:master\r\n" + fields),
+                        NodeView.Via.POLL,
+                        nowMillis);
+            }
+            state.tick(nowMillis);
+            Future.<Void>future(done -> loop.runOnContext(
+                            now -> recorder.record(state.view(nowMillis)).onComplete(done)))
+                    .await();
+        }
+    }
+
+    private static List<String> alerts(Recorder recorder) {
+        return recorder.alertsAfter(0).stream()
+                .map(JsonObject.class::cast)
+                .map(alert -> alert.getString("kind") + " " + alert.getString("code"))
+                .toList();
+    }
+
+    private static List<Long> memory(Recorder recorder) {
+        return recorder.history(DAY_SECONDS, 0).getJsonArray("rows").stream()
+                .map(row -> ((JsonObject) row)
+                        .getJsonObject("nodes")
+                        .getJsonArray("<b>:1")
+                        .getLong(1))
+                .toList();
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve("console-history"))) {
+            return files.toList();
+        }
+    }
+
+    @Test
+    void aDayOfPeaksSurvivesARestartAndOlderFilesGo() throws IOException {
+        Recorder first = start();
+        for (int hour = 1; hour <= 72; hour++) {
+            nowMillis += 3595_000;
+            pass(first, 1, "used_memory:" + hour);
+            pass(first, 4, "used_memory:0");
+        }
+        Recorder second = start();
+        pass(second, 1, "used_memory:0");
+
+        assertEquals(
+                LongStream.rangeClosed(49, 72).boxed().toList(),
+                memory(second).stream().filter(peak -> peak > 0).toList());
+        assertTrue(files().size() <= 15, files().toString());
+    }
+
+    @Test
+    void aTornLineCostsOnlyItself() throws IOException {
+        pass(start(), 5, FAILED_SAVE);
+        for (Path file : files()) {
+            Files.writeString(file, "{\"at\":1}\n[]\n{\"at\":86", StandardOpenOption.APPEND);
+        }
+        pass(start(), 8, "used_memory:7");
+
+        Recorder third = start();
+        assertEquals(List.of("raised save-failed", "resolved save-failed"), alerts(third));
+        assertEquals(List.of(7L), memory(third));
+    }
+
+    @Test
+    void withoutADiskTheHistoryIsKeptInMemory() throws IOException {
+        Files.createFile(directory.resolve("console-history"));
+        Recorder recorder = start();
+        pass(recorder, 5, FAILED_SAVE);
+        assertEquals(List.of("raised save-failed"), alerts(recorder));
+    }
+
+    @Test
+    void aTroubleIsRaisedOnceThroughFlickerRestartAndSilence() {
+        Recorder first = start();
+        pass(first, 1, FAILED_SAVE);
+        pass(first, 9, "");
+        assertEquals(List.of(), alerts(first));
+        pass(first, 4, FAILED_SAVE);
+        pass(first, 2, "");
+        pass(first, 4, FAILED_SAVE);
+        Recorder second = start();
+        pass(second, 9, FAILED_SAVE);
+        pass(second, 20, null);
+        assertEquals(List.of("raised save-failed", "raised master-silent"), alerts(second));
+        pass(second, 6, "");
+        assertEquals(
+                List.of("resolved save-failed", "resolved master-silent"),
+                alerts(second).subList(2, 4));
+    }
+
+    @Test
+    void aWebhookGetsAlertsInOrderOnceItWorksAgain() {
+        List<JsonObject> taken = new CopyOnWriteArrayList<>();
+        AtomicInteger calls = new AtomicInteger();
+        HttpServer receiver = vertx.createHttpServer()
+                .requestHandler(request -> request.body().onSuccess(body -> {
+                    switch (calls.incrementAndGet()) {
+                        case 1 -> request.connection().close();
+                        case 2 -> request.response().setStatusCode(503).end();
+                        default -> {
+                            taken.add(body.toJsonObject().put("uri", request.uri()));
+                            request.response().end();
+                        }
+                    }
+                }))
+                .listen(0, "127.0.0.1")
+                .await();
+        Recorder recorder = start("http://127.0.0.1:" + receiver.actualPort() + "/hook?token=t");
+        pass(recorder, 4, FAILED_SAVE);
+        pass(recorder, 6, "");
+
+        Eventually.equal(
+                "the alerts",
+                List.of("raised", "resolved"),
+                () -> taken.stream()
+                        .map(alert -> alert.getString("kind"))
+                        .distinct()
+                        .toList());
+        assertEquals("/hook?token=t", taken.getFirst().getString("uri"));
+        assertTrue(taken.getFirst().getString("text").contains("Saving failed at &lt;b&gt;:1"), taken.toString());
+    }
+}

@@ -1,0 +1,45 @@
+package dev.vedette.console.show;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.vedette.console.api.Role;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ShellRightsTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "get k",
+                "DEL k",
+                "BGSAVE",
+                "CLIENT KILL ID 4",
+                "sentinel failover m",
+                "ACL WHOAMI",
+                "EVAL_RO s 0",
+                "PUBLISH news x"
+            })
+    void operatorsWorkWithDataAndRunOperations(String line) {
+        assertEquals(Role.OPERATOR, ShellRights.needed(List.of(line.split(" "))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "flushall",
+                "SHUTDOWN",
+                "CONFIG GET *",
+                "ACL LIST",
+                "ACL",
+                "SENTINEL REMOVE m",
+                "EVAL s 0",
+                "FUNCTION LOAD x",
+                "JSON.DEL k",
+                "PUBLISH __sentinel__:hello x"
+            })
+    void theRestIsForAdministrators(String line) {
+        assertEquals(Role.ADMINISTRATOR, ShellRights.needed(List.of(line.split(" "))));
+    }
+}
