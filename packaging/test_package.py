@@ -70,7 +70,8 @@ def running(name):
         os.chmod(f"{folder}/notify", 0o777)
         manager.settimeout(SECONDS_MAX)
         began = time.monotonic()
-        process = subprocess.Popen(command, env={**environment, "NOTIFY_SOCKET": f"{folder}/notify"}, cwd="/",
+        process = subprocess.Popen(command, env={**environment, "NOTIFY_SOCKET": f"{folder}/notify"},
+                                   cwd=service.get("WorkingDirectory", ["/"])[0],
                                    user=user.pw_uid, group=user.pw_gid, extra_groups=[], umask=0o007,
                                    stdin=subprocess.DEVNULL)
         try:
@@ -84,7 +85,8 @@ def running(name):
 
 
 def purged():
-    for left in ["/etc/vedette", "/var/lib/vedette", "/var/log/vedette", "/var/cache/vedette", "/usr/lib/vedette"]:
+    for left in ["/etc/vedette", "/var/lib/vedette", "/var/log/vedette", "/var/cache/vedette", "/usr/lib/vedette",
+                 "/var/lib/vedette-console"]:
         expect(f"{left} is gone", os.path.exists(left), False)
     expect("no file of /etc is left", glob.glob("/etc/*/vedette*") + glob.glob("/etc/systemd/system/*/vedette*"), [])
 
