@@ -5,7 +5,7 @@ MVN = JAVA_HOME="$$(scripts/jdk25.sh)" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+
 .PHONY: build packages image test-packages test-kubernetes test test-hosts try-alerts sim demo clean bench bench-aof bench-tls bench-quick \
 	bench-throughput bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-limits \
-	bench-proportion bench-first-calls format
+	bench-proportion bench-first-calls bench-console format
 
 build: ## Compiles, packs launcher/target/dist and the archive, makes the start-up caches.
 	$(MVN) -DskipTests package
@@ -87,6 +87,9 @@ bench-proportion: ## Every command at n and at 10 n: prints what grows faster he
 
 bench-first-calls: ## How long the first call of everything keeps the event loop; 5 minutes; writes docs/benchmarks/first-calls.md.
 	bench/first_calls.py --write $(ARGS)
+
+bench-console: ## CPU time of a browser tab that watches fifty servers; 4 minutes.
+	bench/console.py
 
 bench-start: ## Time from exec to the first PONG, against redis-server.
 	bench/start.py
