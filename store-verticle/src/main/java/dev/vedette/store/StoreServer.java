@@ -21,6 +21,7 @@ import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.MasterConnection;
 import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.keyspace.value.EmptyValues;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.OwnKeys;
 import dev.vedette.store.role.ReplicationOutbox;
@@ -77,7 +78,7 @@ public final class StoreServer {
      */
     public StoreServer(ServerConfig config, NodeFacts facts, ServerEnvironment environment, System.Logger log)
             throws FatalConfigException {
-        Keyspace keyspace = Keyspace.of(config.getInt("databases"));
+        Keyspace keyspace = Keyspace.of(config.getInt("databases"), EmptyValues::of);
         ChangeStream changes = new ChangeStream(environment::changed);
         CommandTable commands = new CommandTable();
         ServerState server = new ServerState(

@@ -458,6 +458,7 @@ public final class Dispatcher {
         try {
             handler.run(call);
             call.finish();
+            server.keyspace.writeBack();
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError bug) {
             crashed(session, command, bug, before);
         } finally {
@@ -678,6 +679,7 @@ public final class Dispatcher {
         try {
             served = wait.attempt.serve(call, key);
             call.finish();
+            server.keyspace.writeBack();
         } catch (RuntimeException bug) {
             crashed(session, wait.command, bug, before);
             served = true;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory of a database's packed strings: cells of fixed sizes outside of the heap, so that the collector has nothing to
+ * The memory of a database's packed entries: cells of fixed sizes outside of the heap, so that the collector has nothing to
  * look through, nothing to copy and no references to follow, however many strings there are.
  *
  * <pre>
@@ -63,6 +63,7 @@ final class Cells {
     /** How many entries a caller may look at, one after the other, before the first of them is shown another one. */
     private static final int VIEWS = 8;
 
+    private final OpenCollections open;
     private final PackedString[] views = new PackedString[VIEWS];
     private int nextView;
 
@@ -114,9 +115,16 @@ final class Cells {
 
     private int leavingUnit;
 
+    /** Cells for strings only. */
     Cells() {
+        this(new OpenCollections(null));
+    }
+
+    Cells(OpenCollections open) {
+        this.open = open;
+        PackedString.Collections collections = open::value;
         for (int i = 0; i < VIEWS; i++) {
-            views[i] = new PackedString();
+            views[i] = new PackedString(collections);
         }
     }
 
@@ -173,6 +181,11 @@ final class Cells {
         return blockBytes;
     }
 
+    /** Resident bytes that hold no entry. The first block does not count: it has small pages, and takes what it uses. */
+    long gapBytes() {
+        return blockBytes - bytes() - (blockThere[1] ? BLOCK_BYTES - blockLive[1] : 0);
+    }
+
     // ------------------------------------------------------------------ reading
 
     /** Where the cell is: good as long as it is in use. */
@@ -186,6 +199,11 @@ final class Cells {
         nextView = nextView + 1 & VIEWS - 1;
         view.lookAt(address(place), place);
         return view;
+    }
+
+    /** A reader of the collections in these cells, for a snapshot's thread. */
+    PackedCollection.Reader collectionReader() {
+        return new PackedCollection.Reader(open.factory());
     }
 
     /** The hash of the key in that cell. */

@@ -5,11 +5,11 @@ import java.util.Arrays;
 /**
  * How many bytes a database's keys and values take, up to date at each look though nothing walks the data.
  *
- * <p>Packed strings are counted by their {@link Cells}. An object entry is measured by its value,
+ * <p>Packed entries are counted by their {@link Cells}. An object entry is measured by its value,
  * which changes by itself: whoever is about to change one has it noted here, and what was noted is measured again before
  * the next answer. Between two answers a value counts once, however often it changed.
  *
- * <p>{@link Entry#accounted} is the entry's share in words of eight bytes, or its complement while it is noted; of an
+ * <p>{@link Entry#accounted} is the entry's share, without its slot, in words of eight bytes, or its complement while it is noted; of an
  * entry that is not in the table it is 0.
  */
 final class DataBytes {
@@ -18,28 +18,33 @@ final class DataBytes {
     private static final int NOTED_MAX = 64;
 
     private final Cells cells;
+    private final CollectionPacking packing;
     private long bytes;
+    private long objects;
     private Entry[] noted = new Entry[8];
     private int notedCount;
 
-    DataBytes(Cells cells) {
+    DataBytes(Cells cells, CollectionPacking packing) {
+        this.packing = packing;
         this.cells = cells;
     }
 
     /** The bytes of all entries. */
     long get() {
         measure();
-        return bytes + cells.bytes() + cells.count() * Segment.SLOT_BYTES;
+        return bytes + cells.bytes() + (cells.count() + objects) * Segment.SLOT_BYTES;
     }
 
     /** The entry is in the table from now on. */
     void added(Entry entry) {
+        objects++;
         entry.accounted = ~0;
         note(entry);
     }
 
     /** The entry is in the table no more. */
     void removed(Entry entry) {
+        objects--;
         bytes -= of(entry);
         entry.accounted = 0;
     }
@@ -68,12 +73,14 @@ final class DataBytes {
         noted[notedCount++] = entry;
     }
 
-    private void measure() {
+    /** Measures what was noted, and offers it for packing. */
+    void measure() {
         for (int i = 0; i < notedCount; i++) {
             Entry entry = noted[i];
             // What was removed meanwhile is not noted any more; what was noted twice is measured once.
             if (entry.accounted < 0) {
-                int words = (int) Math.min(Integer.MAX_VALUE, Entries.memoryBytes(entry) / WORD);
+                packing.offer(entry);
+                int words = (int) Math.min(Integer.MAX_VALUE, (Entries.memoryBytes(entry) - Segment.SLOT_BYTES) / WORD);
                 bytes += (long) (words - ~entry.accounted) * WORD;
                 entry.accounted = words;
             }

@@ -42,8 +42,8 @@ public final class Database {
     private final Keyspace keyspace;
     private final int number;
     private int globalDepth;
-    private Content content = new Content();
-    private Segment[] directory = {new Segment(content.cells, 0, Segment.SLOTS_MIN, 0)};
+    private Content content;
+    private Segment[] directory;
     private long size;
     private long ttlCount;
     private int expiryCursor;
@@ -52,14 +52,25 @@ public final class Database {
 
     /** Names what a database holds, wherever it goes: it moves along when databases are exchanged. */
     static final class Content {
-        final Cells cells = new Cells();
-        final DataBytes bytes = new DataBytes(cells);
+        final OpenCollections open;
+        final Cells cells;
+        final CollectionPacking packing;
+        final DataBytes bytes;
         final PartExpiry partExpiry = new PartExpiry();
+
+        Content(PackableValue.@Nullable Factory collections) {
+            open = new OpenCollections(collections);
+            cells = new Cells(open);
+            packing = new CollectionPacking(cells, open);
+            bytes = new DataBytes(cells, packing);
+        }
     }
 
     Database(Keyspace keyspace, int number) {
         this.keyspace = keyspace;
         this.number = number;
+        this.content = new Content(keyspace.collections());
+        this.directory = new Segment[] {new Segment(content.cells, 0, Segment.SLOTS_MIN, 0)};
     }
 
     /** The database's number. */
@@ -77,7 +88,7 @@ public final class Database {
         return ttlCount;
     }
 
-    /** About how many bytes the keys and values take on the heap. Cheap. */
+    /** About how many bytes the keys and values take. Cheap. */
     public long dataBytes() {
         return content.bytes.get();
     }
@@ -143,7 +154,34 @@ public final class Database {
             return null;
         }
         touch(segment, slot);
+        if (isPackedCollection(segment, slot)) {
+            open(hash, segment.place(slot), false);
+        }
         return shown(segment, slot);
+    }
+
+    private boolean isPackedCollection(Segment segment, int slot) {
+        int place = segment.place(slot);
+        return place != 0 && PackedCollection.isAt(content.cells.address(place));
+    }
+
+    /** Opens a packed collection until the next write-back; false when too many are open. */
+    private boolean open(long hash, int place, boolean forWrite) {
+        OpenCollections.Handle handle = content.open.find(place);
+        if (handle == null) {
+            if (!content.open.hasRoom()) {
+                return false;
+            }
+            handle = content.open.open(hash, place, content.cells.address(place));
+            keyspace.opened(number);
+        }
+        handle.dirty |= forWrite;
+        return true;
+    }
+
+    /** See {@link Keyspace#writeBack}. */
+    void writeBack() {
+        content.packing.writeBack(this);
     }
 
     /** As {@link #lookup}, without counting as a use. */
@@ -226,6 +264,8 @@ public final class Database {
         keyspace.beforeChange(content, segment);
         if (segment.place(slot) == 0) {
             changing(segment.object(slot));
+        } else if (isPackedCollection(segment, slot) && !open(hash, segment.place(slot), true)) {
+            changing(toObject(segment, slot));
         }
         touch(segment, slot);
         return segment.entry(slot);
@@ -438,11 +478,25 @@ public final class Database {
         tellAdded(slot, packed);
     }
 
-    /** Puts a value object at the key, replacing whatever is there. */
+    /** Puts a value object at the key, replacing whatever is there. It may be filled until {@link Keyspace#writeBack}. */
     public void put(byte[] key, int keyOffset, int keyLength, Value value, long expireAt) {
         long hash = KeyHash.of(key, keyOffset, keyLength);
         Segment segment = segment(hash);
         int slot = findForSet(hash, segment, key, keyOffset, keyLength);
+        if (value instanceof PackableValue collection) {
+            collection.detach();
+            int flags = PackedCollection.flags(collection);
+            int length = PackedCollection.length(collection);
+            PackedString packed = content.open.hasRoom()
+                    ? pack(hash, segment, slot, flags, key, keyOffset, keyLength, length, expireAt)
+                    : null;
+            if (packed != null) {
+                content.open.openNew(hash, packed.place(), collection);
+                keyspace.opened(number);
+                tellStored(slot, packed);
+                return;
+            }
+        }
         store(hash, segment, slot, entry(key, keyOffset, keyLength, value, expireAt));
     }
 
@@ -451,10 +505,15 @@ public final class Database {
      * value is the same one: if there shall be two, copy it; else remove the entry from where it was.
      */
     public void putEntry(byte[] key, int keyOffset, int keyLength, Object entry, long expireAt) {
+        int access = Entries.access(entry);
+        if (entry instanceof PackedString packed && packed.isCollection()) {
+            put(key, keyOffset, keyLength, packed.collection().copy(), expireAt);
+            setAccess(key, keyOffset, keyLength, access);
+            return;
+        }
         long hash = KeyHash.of(key, keyOffset, keyLength);
         Segment segment = segment(hash);
         int slot = findForSet(hash, segment, key, keyOffset, keyLength);
-        int access = Entries.access(entry);
         if (entry instanceof Entry object) {
             Entry moved = entry(key, keyOffset, keyLength, object.value, expireAt);
             store(hash, segment, slot, moved);
@@ -467,7 +526,7 @@ public final class Database {
         int length = PackedString.valueLength(header);
         PackedString packed = pack(hash, segment, slot, flags, key, keyOffset, keyLength, length, expireAt);
         if (packed == null) {
-            Entry moved = entry(key, keyOffset, keyLength, PackedString.unpacked(from).value, expireAt);
+            Entry moved = entry(key, keyOffset, keyLength, ((PackedString) entry).unpacked().value, expireAt);
             store(hash, segment, slot, moved);
             moved.access = access;
             return;
@@ -522,6 +581,9 @@ public final class Database {
         }
         int access = freshAccess(found, slot);
         Segment segment = admit(hash, found, slot, expireAt);
+        if (stays) {
+            leaveCell(place);
+        }
         PackedString.write(cells.address(place), flags, access, key, keyOffset, keyLength, valueLength, expireAt);
         if (place != present) {
             if (slot >= 0) {
@@ -534,7 +596,7 @@ public final class Database {
     }
 
     /** What is in the cell has come just now, to a segment that all snapshots in progress have seen. */
-    private void markUnseen(Segment segment, int place) {
+    void markUnseen(Segment segment, int place) {
         if (keyspace.isSnapshotActive()) {
             PackedString.setUnseen(content.cells.address(place));
             segment.hasUnseen = true;
@@ -550,6 +612,10 @@ public final class Database {
         segment.setObject(slot >= 0 ? slot : segment.claim(hash), entry);
         content.bytes.added(entry);
         partsExpireFrom(entry);
+        tellStored(slot, entry);
+    }
+
+    private void tellStored(int slot, Object entry) {
         if (slot >= 0) {
             keyspace.listener().replaced(this, entry);
         }
@@ -593,11 +659,23 @@ public final class Database {
     private void letGo(Segment segment, int slot) {
         int place = segment.place(slot);
         if (place != 0) {
+            leaveCell(place);
             keyspace.free(content.cells, segment, place);
         } else {
             Entry entry = segment.object(slot);
             keyspace.leaveKey(entry);
             content.bytes.removed(entry);
+        }
+    }
+
+    /** The value in that cell is about to leave its key. */
+    private void leaveCell(int place) {
+        long address = content.cells.address(place);
+        if (PackedCollection.isAt(address)) {
+            if (content.open.find(place) != null || PackedCollection.elements(address) > Keyspace.FREED_AT_ONCE_MAX) {
+                keyspace.countIfLarge(content.open.value(place, address));
+            }
+            content.open.moved(place, 0);
         }
     }
 
@@ -623,6 +701,7 @@ public final class Database {
         boolean had = segment.expireAt(slot) >= 0;
         if (segment.place(slot) == 0) {
             segment.object(slot).expireAtMillis = expireAt;
+            content.bytes.changing(segment.object(slot));
         } else {
             setExpireAt(segment, slot, had, expireAt);
         }
@@ -650,21 +729,27 @@ public final class Database {
             return;
         }
         int other = cells.allocate(size);
-        if (other != 0) {
-            PackedString.writeWithExpiry(address, cells.address(other), expireAt);
-            segment.setPlace(slot, other);
-            markUnseen(segment, other);
-        } else {
-            unpack(segment, slot, address).expireAtMillis = expireAt;
+        if (other == 0) {
+            toObject(segment, slot).expireAtMillis = expireAt;
+            return;
         }
+        PackedString.writeWithExpiry(address, cells.address(other), expireAt);
+        segment.setPlace(slot, other);
+        content.open.moved(place, other);
+        markUnseen(segment, other);
         keyspace.free(cells, segment, place);
     }
 
-    /** Puts a packed string that has no room in any cell into the slot as an object. */
-    private Entry unpack(Segment segment, int slot, long address) {
-        Entry entry = PackedString.unpacked(address);
+    /** Replaces the packed entry in that slot by an object with the same content. Snapshots must have seen the segment. */
+    Entry toObject(Segment segment, int slot) {
+        int place = segment.place(slot);
+        Entry entry = content.cells.view(place).unpacked();
         segment.setObject(slot, entry);
+        content.open.moved(place, 0);
+        keyspace.free(content.cells, segment, place);
+        content.packing.offer(entry);
         content.bytes.added(entry);
+        partsExpireFrom(entry);
         return entry;
     }
 
@@ -729,7 +814,7 @@ public final class Database {
     /** As the other one, where it is that keyspace whose snapshots may have to show what is here. */
     void clear(Keyspace shownBy) {
         shownBy.giveUp(content, directory);
-        content = new Content();
+        content = new Content(keyspace.collections());
         directory = new Segment[] {new Segment(content.cells, 0, Segment.SLOTS_MIN, keyspace.snapshotNumber())};
         globalDepth = 0;
         size = 0;
@@ -782,7 +867,7 @@ public final class Database {
         return directory;
     }
 
-    private Segment segment(long hash) {
+    Segment segment(long hash) {
         return directory[index(hash)];
     }
 
@@ -851,7 +936,8 @@ public final class Database {
 
     /** See {@link Keyspace#defragment}. */
     boolean defragment(long deadlineNanos) {
-        return content.cells.isSparse() && content.cells.evacuate(this::move, deadlineNanos);
+        return content.packing.packWaiting(this, deadlineNanos)
+                || content.cells.isSparse() && content.cells.evacuate(this::move, deadlineNanos);
     }
 
     private void move(int place) {
@@ -865,10 +951,10 @@ public final class Database {
         if (to != 0) {
             PackedString.copy(from, cells.address(to), size);
             segment.setPlace(slot, to);
+            cells.free(place);
         } else {
-            unpack(segment, slot, from);
+            toObject(segment, slot);
         }
-        cells.free(place);
     }
 
     /** For tests; see {@link Cells#contradiction}. */
@@ -882,7 +968,7 @@ public final class Database {
     }
 
     long freeCellBytes() {
-        return content.cells.blockBytes() - content.cells.bytes();
+        return content.cells.gapBytes();
     }
 
     // ------------------------------------------------------------------ walking

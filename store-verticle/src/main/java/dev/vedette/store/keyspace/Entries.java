@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a slot of the table holds, read through static functions whatever it is: a {@link PackedString} (strings that are
- * not large, with their key, outside of the heap) or an {@link Entry}, an object with an object for its value.
+ * What a slot of the table holds, read through static functions whatever it is: a {@link PackedString} (small strings
+ * and collections, with their key, outside of the heap) or an {@link Entry}, an object with an object for its value.
  *
  * <p>An entry that a database has shown may be read until the database is changed, or asked for eight more: a packed one
  * is a look at a place.
@@ -89,12 +89,17 @@ public final class Entries {
 
     /** What TYPE answers. */
     public static ValueType type(Object entry) {
-        return entry instanceof PackedString ? ValueType.STRING : ((Entry) entry).value.type();
+        return entry instanceof PackedString packed
+                ? PackedCollection.type(packed.address())
+                : ((Entry) entry).value.type();
     }
 
     /** What OBJECT ENCODING answers. */
     public static String encoding(Object entry) {
         if (entry instanceof PackedString packed) {
+            if (packed.isCollection()) {
+                return packed.collection().encoding();
+            }
             if (isInteger(packed)) {
                 return "int";
             }
@@ -105,14 +110,19 @@ public final class Entries {
         return ((Entry) entry).value.encoding();
     }
 
-    /** The value object, or null for a packed string. */
+    /** The value object, or null for a packed string. That of a packed collection is valid until the command ends. */
     public static @Nullable Value value(Object entry) {
-        return entry instanceof Entry object ? object.value : null;
+        if (entry instanceof PackedString packed) {
+            return packed.isCollection() ? packed.collection() : null;
+        }
+        return ((Entry) entry).value;
     }
 
     /** Whether the entry is a string, packed or not. */
     public static boolean isString(Object entry) {
-        return entry instanceof PackedString || ((Entry) entry).value instanceof StringValue;
+        return entry instanceof PackedString packed
+                ? !packed.isCollection()
+                : ((Entry) entry).value instanceof StringValue;
     }
 
     /** Whether the entry is a packed 64-bit integer. */
@@ -190,6 +200,15 @@ public final class Entries {
             return Cells.bytesFor(PackedString.size(packed.address())) + (long) Segment.SLOT_BYTES;
         }
         Entry object = (Entry) entry;
-        return 32 + (12L + object.key.length + 7 & ~7L) + object.value.memoryBytes() + Segment.SLOT_BYTES;
+        int cell = object.packing == Entry.Packing.WAITING ? object.cellBytes() : 0;
+        if (cell > 0) {
+            return (long) cell + Segment.SLOT_BYTES;
+        }
+        return 40 + (12L + object.key.length + 7 & ~7L) + object.value.memoryBytes() + Segment.SLOT_BYTES;
+    }
+
+    /** Bytes of the cell in which a server keeps that collection under a key of that length; 0 when it is on the heap. */
+    public static int cellBytes(int keyLength, Value value) {
+        return PackedCollection.cellBytes(keyLength, value, false);
     }
 }

@@ -4,12 +4,13 @@ import static dev.vedette.store.keyspace.NativeMemory.ALL;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one part of the table as they are at a snapshot's cut: the cells of packed strings, which the keyspace
+ * The entries of one part of the table as they are at a snapshot's cut: the cells of packed entries, which the keyspace
  * leaves as they are meanwhile, and objects set aside.
  *
  * <p>Filled by the thread that owns the keyspace, then read by those that it was shown to, each with a {@link Reader} of
@@ -149,9 +150,22 @@ public final class HeldEntries {
         return new Reader();
     }
 
+    /** Reads collections from their cells alone: what is open belongs to the event loop, and is newer than the cut. */
+    private final class Borrowing implements PackedString.Collections {
+        private PackedCollection.@Nullable Reader reader;
+
+        @Override
+        public PackableValue at(int place, long address) {
+            if (reader == null) {
+                reader = Objects.requireNonNull(cells).collectionReader();
+            }
+            return reader.borrow(address);
+        }
+    }
+
     /** See {@link #reader}. */
     public final class Reader {
-        private final PackedString view = new PackedString();
+        private final PackedString view = new PackedString(new Borrowing());
         private int shown;
 
         private Reader() {}

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All databases of a server, with what they share: the clock, the expiry mode, the snapshots in progress.
@@ -15,7 +16,7 @@ import java.util.function.ToLongFunction;
 public final class Keyspace {
 
     /** See {@link #largeLeft}. */
-    private static final int FREED_AT_ONCE_MAX = 64;
+    static final int FREED_AT_ONCE_MAX = 64;
 
     private boolean countingUses = true;
     private final Database[] databases;
@@ -45,15 +46,55 @@ public final class Keyspace {
     private long oldestSnapshot = Long.MAX_VALUE;
     private long newestSnapshot;
 
-    private Keyspace(int databaseCount) {
+    private final PackableValue.@Nullable Factory collections;
+    /** The databases with open collections have numbers from here to {@link #openTo}, exclusive. */
+    private int openFrom = Integer.MAX_VALUE;
+
+    private int openTo;
+
+    private Keyspace(int databaseCount, PackableValue.@Nullable Factory collections) {
+        this.collections = collections;
         databases = new Database[databaseCount];
     }
 
     /** An empty keyspace with that many databases (1 to 2^31 - 1; Redis's default is 16). */
     public static Keyspace of(int databaseCount) {
-        Keyspace keyspace = new Keyspace(databaseCount);
+        return of(databaseCount, null);
+    }
+
+    /**
+     * An empty keyspace that keeps small collections in cells. Its owner calls {@link #writeBack} after each command.
+     *
+     * @param collections null to keep all collections as objects
+     */
+    public static Keyspace of(int databaseCount, PackableValue.@Nullable Factory collections) {
+        Keyspace keyspace = new Keyspace(databaseCount, collections);
         Arrays.setAll(keyspace.databases, number -> new Database(keyspace, number));
         return keyspace;
+    }
+
+    /**
+     * Stores the packed collections that were put or looked up for writing since the last call. No entry or collection
+     * that was shown before is valid afterwards.
+     */
+    public void writeBack() {
+        if (openTo != 0) {
+            for (int i = openFrom; i < openTo; i++) {
+                databases[i].writeBack();
+            }
+            openFrom = Integer.MAX_VALUE;
+            openTo = 0;
+        }
+    }
+
+    /** That database has an open collection. */
+    void opened(int database) {
+        openFrom = Math.min(openFrom, database);
+        openTo = Math.max(openTo, database + 1);
+    }
+
+    PackableValue.@Nullable Factory collections() {
+        return collections;
     }
 
     /** Number of databases. */
@@ -68,11 +109,14 @@ public final class Keyspace {
 
     /** Exchanges two databases (SWAPDB): clients that selected one see the other's data from now on. */
     public void swap(int a, int b) {
+        writeBack();
         databases[a].exchangeContent(databases[b]);
     }
 
     /** Takes over the content of another keyspace with the same number of databases, which must not be used again. */
     public void adopt(Keyspace other) {
+        writeBack();
+        other.writeBack();
         for (int i = 0; i < databases.length; i++) {
             databases[i].exchangeContent(other.databases[i]);
             Database old = other.databases[i];
@@ -95,7 +139,7 @@ public final class Keyspace {
         return sum(Database::cellBytes);
     }
 
-    /** Bytes of memory that stand ready for packed strings beside those that {@link #dataBytes} counts. */
+    /** Resident bytes of free cells, beside those that {@link #dataBytes} counts. */
     public long freeCellBytes() {
         return sum(Database::freeCellBytes);
     }
@@ -131,7 +175,8 @@ public final class Keyspace {
     }
 
     /**
-     * Moves packed strings together where many cells are free, so that memory goes back to the system, until that is done or the
+     * Packs small collections that are objects, and moves packed entries together where many cells are free, so that
+     * memory goes back to the system, until that is done or the
      * deadline ({@link System#nanoTime}) is over. No entry that was shown before is good afterwards. Not while a
      * snapshot is in progress.
      *
@@ -141,6 +186,7 @@ public final class Keyspace {
         if (isSnapshotActive()) {
             return false;
         }
+        writeBack();
         boolean more = false;
         for (Database database : databases) {
             more |= database.defragment(deadlineNanos);
@@ -206,6 +252,7 @@ public final class Keyspace {
      * them.
      */
     public KeyspaceSnapshot beginSnapshot(SegmentVisitor visitor) {
+        writeBack();
         if (snapshots.isEmpty()) {
             leftForSnapshotsBytes = 0;
         }
@@ -261,7 +308,12 @@ public final class Keyspace {
     /** A value that is an object leaves its key; it is not gone where another key or a snapshot has it. */
     void leaveKey(Entry entry) {
         leave(entry.value, DataBytes.of(entry));
-        largeLeft += entry.value.pieces() > FREED_AT_ONCE_MAX ? 1 : 0;
+        countIfLarge(entry.value);
+    }
+
+    /** A value leaves its key; see {@link #largeLeft}. */
+    void countIfLarge(Value value) {
+        largeLeft += value.pieces() > FREED_AT_ONCE_MAX ? 1 : 0;
     }
 
     /** An object entry, that takes so many bytes, is about to change or to leave; its value stays if a snapshot holds it. */

@@ -21,6 +21,7 @@ import java.nio.ByteOrder;
  *       bit 1: a TTL is there
  *       bit 2: OBJECT ENCODING says raw whatever the length (the string was appended to)
  *       bit 3: no snapshot in progress has seen it (see {@link Keyspace#mayOverwrite})
+ *       bits 4 to 6: 0, or the type of the {@link PackedCollection} that the value is
  *       bit 7: a free cell (see {@link Cells})
  * </pre>
  *
@@ -33,6 +34,7 @@ final class PackedString {
     static final int TTL = 2;
     static final int RAW = 4;
     static final int UNSEEN = 8;
+    static final int TYPE = 0x70;
 
     private static final int HEADER_BYTES = 7;
     private static final int SIZE_MIN = 8;
@@ -46,9 +48,29 @@ final class PackedString {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final byte[] NOTHING = {};
 
+    /** Gives the collection that a cell holds. */
+    @FunctionalInterface
+    interface Collections {
+        PackableValue at(int place, long address);
+    }
+
+    private final Collections collections;
     private long address;
     private int place;
     private byte[] copied = NOTHING;
+
+    PackedString(Collections collections) {
+        this.collections = collections;
+    }
+
+    boolean isCollection() {
+        return PackedCollection.isAt(address);
+    }
+
+    /** The value of an entry for which {@link #isCollection} holds. */
+    PackableValue collection() {
+        return collections.at(place, address);
+    }
 
     /** Looks at a cell. */
     void lookAt(long cell, int cellPlace) {
@@ -67,10 +89,10 @@ final class PackedString {
 
     /**
      * The entry's bytes as they are now, from 0 on, longer than it by some: a copy that lasts until this looks elsewhere,
-     * and that {@link #writeBack} takes the value from.
+     * and that {@link #writeBack} takes the value from. Of a collection, only up to the end of the key.
      */
     byte[] bytes() {
-        int size = size(address);
+        int size = isCollection() ? (int) (valueAddress(address, header(address)) - address) : size(address);
         if (copied.length < size) {
             copied = new byte[size + 64];
         }
@@ -304,14 +326,17 @@ final class PackedString {
         ALL.set(CHAR, cell + 1, next);
     }
 
-    /** The string as an object entry: for where there are no cells. */
-    static Entry unpacked(long address) {
-        long header = header(address);
-        byte[] key = new byte[keyLength(address, header)];
-        copyOut(keyAddress(address, header), key, 0, key.length);
-        Entry entry = new Entry(key, new StringValue(value(address), (flags(header) & RAW) != 0), expireAt(address), 0);
-        entry.access = access(address);
-        return entry;
+    /** The same key and value as an object entry. */
+    Entry unpacked() {
+        Value value;
+        if (isCollection()) {
+            PackableValue collection = collection();
+            collection.detach();
+            value = collection;
+        } else {
+            value = new StringValue(value(address), (flags(header(address)) & RAW) != 0);
+        }
+        return new Entry(Entries.key(this), value, expireAt(address), access(address));
     }
 
     /** A copy of the value as GET would answer it. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   tags     1 byte  for each slot: seven hash bits, the high bit set when in use
- *   places   4 bytes for each slot: the cell of a packed string, or 0
+ *   places   4 bytes for each slot: the cell of a packed string or collection, or 0
  *   objects  a reference for each slot: anything else; not there as long as there is nothing else
  * </pre>
  *
@@ -246,6 +246,17 @@ public final class Segment {
         }
         others[slot] = object;
         places[slot] = 0;
+    }
+
+    /** Gives the array of references back if it holds none. */
+    void dropObjectsIfNone() {
+        @Nullable Entry[] others = objects;
+        for (int slot = 0; others != null && slot < others.length; slot++) {
+            if (others[slot] != null) {
+                return;
+            }
+        }
+        objects = null;
     }
 
     void removeAt(int slot) {

@@ -3,8 +3,8 @@ package dev.vedette.store.keyspace;
 import java.util.List;
 
 /**
- * A value that is an object of its own: every collection, and strings too large or too often changed to be packed into
- * one array with their key (see {@link Entries}).
+ * A value that is an object of its own: a collection (small ones only while they are used, see {@link PackableValue}), or a
+ * string too large to be packed into a cell with its key (see {@link Entries}).
  *
  * <p>Mutable, owned by the event loop. Whoever changes a value has first asked the database for it by {@link
  * Database#lookupForWrite}, which is where a snapshot in progress takes its copy.

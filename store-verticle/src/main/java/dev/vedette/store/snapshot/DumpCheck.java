@@ -5,6 +5,7 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.machine.MemoryBounds;
 import dev.vedette.wire.rdb.RdbMeta;
@@ -36,6 +37,11 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     private static final long EXPECTED_KEYS_MAX = 8_000_000;
     /** What a key takes besides its bytes, at least. */
     private static final int ENTRY_BYTES_MIN = 16;
+
+    // What an element takes besides its bytes, at least.
+    private static final int LIST_ELEMENT_BYTES = 2;
+    private static final int TABLE_ENTRY_BYTES = 6;
+    private static final int SCORED_MEMBER_BYTES = 40;
 
     private final ServerConfig config;
     private final int databases;
@@ -204,7 +210,7 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
 
     @Override
     public void element(byte[] element) throws IOException {
-        add(element, 0);
+        add(element, LIST_ELEMENT_BYTES);
     }
 
     @Override
@@ -215,7 +221,7 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
 
     @Override
     public void member(byte[] member) throws IOException {
-        if (!add(member, 0)) {
+        if (!add(member, TABLE_ENTRY_BYTES)) {
             super.member(member);
         }
     }
@@ -228,14 +234,14 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
 
     @Override
     public void field(byte[] field, byte[] text) throws IOException {
-        if (!add(field, text.length)) {
+        if (!add(field, TABLE_ENTRY_BYTES + text.length)) {
             super.field(field, text);
         }
     }
 
     @Override
     public void field(byte[] field, byte[] text, long expireAtMillis) throws IOException {
-        if (!add(field, text.length + Long.BYTES)) {
+        if (!add(field, TABLE_ENTRY_BYTES + text.length + SCORED_MEMBER_BYTES)) {
             super.field(field, text, expireAtMillis);
         }
     }
@@ -248,7 +254,7 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
 
     @Override
     public void member(byte[] member, double score) throws IOException {
-        if (!add(member, Double.BYTES)) {
+        if (!add(member, SCORED_MEMBER_BYTES)) {
             super.member(member, score);
         }
     }
@@ -275,12 +281,15 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
         }
         unbuilt = null;
         key(large.name(), 0, large.name().length);
-        takes(ENTRY_BYTES_MIN + large.name().length + large.memoryBytes(), true);
+        takes(
+                ENTRY_BYTES_MIN + large.name().length + large.memoryBytes(),
+                large.memoryBytes() > PackableValue.PACKED_BYTES_MAX);
     }
 
     @Override
     protected void built(byte[] name, RdbMeta about, Value value) throws IOException {
         key(name, 0, name.length);
-        takes(ENTRY_BYTES_MIN + name.length + value.memoryBytes(), true);
+        int cell = Entries.cellBytes(name.length, value);
+        takes(cell > 0 ? cell : ENTRY_BYTES_MIN + name.length + value.memoryBytes(), cell == 0);
     }
 }

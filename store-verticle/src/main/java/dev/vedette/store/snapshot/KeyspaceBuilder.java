@@ -11,6 +11,7 @@ import dev.vedette.store.keyspace.ExpiryMode;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.value.EmptyValues;
 import dev.vedette.wire.rdb.RdbMeta;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +79,7 @@ final class KeyspaceBuilder extends ValueBuilder {
         this.nowMillis = nowMillis;
         this.lfu = config.getString("maxmemory-policy").endsWith("-lfu");
         this.log = log;
-        this.keyspace = Keyspace.of(config.getInt("databases"));
+        this.keyspace = Keyspace.of(config.getInt("databases"), EmptyValues::of);
         keyspace.setExpiryMode(ExpiryMode.IGNORE);
         keyspace.setNowMillis(nowMillis);
         keyspace.setLfu(lfu);
@@ -343,6 +344,7 @@ final class KeyspaceBuilder extends ValueBuilder {
         settle();
         long before = database.size();
         database.put(name, 0, name.length, value, expireAt(about));
+        keyspace.writeBack();
         expectNew(name, 0, name.length, before);
         use(name, 0, name.length, about);
     }

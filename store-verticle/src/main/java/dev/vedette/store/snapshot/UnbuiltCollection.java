@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnbuiltCollection {
 
-    /** What a member takes besides its bytes, about. */
-    private static final int MEMBER_BYTES = 24;
-
     private final byte[] name;
     private final @Nullable String duplicate;
     private final Set<Long> suspects;
@@ -48,9 +45,9 @@ final class UnbuiltCollection {
         return bytes;
     }
 
-    /** A member, and how many bytes belong to it: a field's value, a score. */
+    /** A member, and how many bytes belong to it: a field's value, a score, its share of the structure. */
     void add(byte[] member, int more) throws IOException {
-        bytes += (long) MEMBER_BYTES + member.length + more;
+        bytes += (long) member.length + more;
         if (duplicate == null) {
             return;
         }

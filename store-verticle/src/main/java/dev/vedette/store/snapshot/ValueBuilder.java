@@ -1,6 +1,7 @@
 package dev.vedette.store.snapshot;
 
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.OpaqueValue;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.value.HashValue;
@@ -84,12 +85,20 @@ public abstract class ValueBuilder implements RdbVisitor {
             endGroup();
             stream.compact();
         }
-        if (complete instanceof ListValue list) {
+        if (Entries.cellBytes(key.length, complete) == 0) {
+            compact(complete);
+        }
+        built(key, meta, complete);
+    }
+
+    private static void compact(Value complete) {
+        if (complete instanceof SetValue set) {
+            set.compact();
+        } else if (complete instanceof ListValue list) {
             list.compact();
         } else if (complete instanceof HashValue hash) {
             hash.compact();
         }
-        built(key, meta, complete);
     }
 
     @Override

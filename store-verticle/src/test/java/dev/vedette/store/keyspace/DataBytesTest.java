@@ -81,8 +81,9 @@ class DataBytesTest {
     private static long sum(Database database) {
         long[] sum = {0};
         // What an object entry takes is kept in whole words.
-        database.forEach(entry ->
-                sum[0] += entry instanceof Entry ? Entries.memoryBytes(entry) / 8 * 8 : Entries.memoryBytes(entry));
+        database.forEach(entry -> sum[0] += entry instanceof Entry
+                ? (Entries.memoryBytes(entry) - Segment.SLOT_BYTES) / 8 * 8 + Segment.SLOT_BYTES
+                : Entries.memoryBytes(entry));
         return sum[0];
     }
 

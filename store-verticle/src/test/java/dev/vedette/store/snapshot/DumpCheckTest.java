@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.machine.MemoryBounds;
 import dev.vedette.store.snapshot.DumpLoader.Outcome;
 import dev.vedette.store.snapshot.DumpLoader.Purpose;
@@ -117,7 +118,14 @@ class DumpCheckTest {
 
     @Test
     void whatCannotFitIntoMemoryIsRefused() throws Exception {
-        byte[] whole = sample(5);
+        assertNull(check(sample(5), new MemoryBounds(1000, Long.MAX_VALUE)), "small collections take no heap");
+        Keyspace keyspace = Keyspace.of(1);
+        ListValue large = new ListValue(-2);
+        large.pushLast(new byte[5000], 0, 5000);
+        keyspace.database(0).put(new byte[1], 0, 1, large, -1);
+        assertTrue(new Saving(keyspace, ServerConfig.of(folder), new PersistenceState(), test.workplace, () -> null)
+                .save());
+        byte[] whole = Files.readAllBytes(folder.resolve("dump.rdb"));
         assertNull(check(whole, UNBOUNDED));
         assertEquals(
                 new Outcome.Failed(

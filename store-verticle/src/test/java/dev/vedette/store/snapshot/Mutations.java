@@ -67,6 +67,7 @@ final class Mutations {
             case 22, 23, 24, 25 -> rename(database, key);
             default -> write(database, kind.charAt(0), key);
         }
+        keyspace.writeBack();
     }
 
     /** Moves a key to another place, its value object with it. */

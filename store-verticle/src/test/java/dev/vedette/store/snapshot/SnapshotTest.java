@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.keyspace.value.EmptyValues;
 import dev.vedette.store.snapshot.DumpLoader.Outcome;
 import dev.vedette.wire.bus.SnapshotContents;
 import dev.vedette.wire.bus.StreamIdentity;
@@ -55,7 +56,7 @@ class SnapshotTest {
     @BeforeEach
     void setUp() throws Exception {
         config = ServerConfig.of(folder);
-        keyspace = Keyspace.of(16);
+        keyspace = Keyspace.of(16, EmptyValues::of);
         keyspace.setNowMillis(test.nowMillis);
         saving = new Saving(keyspace, config, state, test.workplace, () -> null);
         snapshots = new Snapshots(keyspace, config, state, test.workplace, saving, sent::add);

@@ -1,6 +1,7 @@
 package dev.vedette.store.keyspace.value;
 
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Fields may expire by themselves; their {@link FieldTimes} stand beside the table.
  */
-public final class HashValue extends Value {
+public final class HashValue extends PackableValue {
 
     /** Sees pairs in place: {@code fields} and {@code values} may be one array; nothing is to be changed or kept. */
     @FunctionalInterface
@@ -39,7 +40,10 @@ public final class HashValue extends Value {
     private static final int LONG = 0xff;
     private static final int FIRST_BYTES = 32;
     /** The packed form is given up beyond this size whatever the limits say. */
-    private static final int PACKED_BYTES_MAX = 1 << 30;
+    private static final int LISTPACK_BYTES_MAX = 1 << 30;
+
+    private static final int LISTPACK_FORMAT = 0;
+    private static final int TABLE_FORMAT = 1;
 
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -89,17 +93,17 @@ public final class HashValue extends Value {
     @Override
     public int warmSlot(long hash) {
         PackedTable large = table;
-        return large == null ? 0 : large.warmSlot(hash);
+        return large == null ? 0 : large.bucket(hash).warmSlots();
     }
 
     @Override
     public int warmElement(long hash) {
         PackedTable large = table;
-        return large == null ? 0 : large.warmEntry(hash);
+        return large == null ? 0 : large.bucket(hash).warmEntry(hash);
     }
 
     /**
-     * A hash of the same pairs in the same form. What the two share is copied when one of them changes it, some hundred
+     * A hash of the same pairs in the same form. What the two share is copied when one of them changes it, some dozen
      * pairs at a time, and the copy may be read by another thread meanwhile.
      */
     @Override
@@ -116,6 +120,7 @@ public final class HashValue extends Value {
     }
 
     private HashValue copyWith(@Nullable FieldTimes expiring) {
+        detach();
         HashValue copy = new HashValue();
         PackedTable t = table;
         if (t == null) {
@@ -134,6 +139,9 @@ public final class HashValue extends Value {
 
     /** Gives back spare room, as after loading. */
     public void compact() {
+        if (table != null) {
+            table.compact();
+        }
         if (packed.length > used) {
             packed = Arrays.copyOf(packed, used);
             shared = false;
@@ -177,20 +185,22 @@ public final class HashValue extends Value {
             found.length = valueLengthAt(at);
             return true;
         }
-        byte[] entry = t.get(field, fieldOffset, fieldLength);
-        if (entry == null) {
+        long hash = KeyHash.of(field, fieldOffset, fieldLength);
+        Bucket bucket = t.bucket(hash);
+        int index = bucket.find(hash, field, fieldOffset, fieldLength);
+        if (index < 0) {
             return false;
         }
-        found.array = entry;
-        found.offset = PackedTable.tailOffset(entry);
-        found.length = entry.length - found.offset;
+        found.array = bucket.array(index);
+        found.offset = bucket.keyOffset(index) + fieldLength;
+        found.length = bucket.valueEnd(index) - found.offset;
         return true;
     }
 
     /** Whether the field is there. */
     public boolean contains(byte[] field, int offset, int length) {
         PackedTable t = table;
-        return t == null ? place(field, offset, length) >= 0 : t.get(field, offset, length) != null;
+        return t == null ? place(field, offset, length) >= 0 : t.contains(field, offset, length);
     }
 
     /** Shows every pair: in the packed form in the order in which they were added, else in no order. */
@@ -201,7 +211,7 @@ public final class HashValue extends Value {
                 showPacked(at, visitor);
             }
         } else {
-            t.forEach(entry -> show(entry, visitor));
+            t.forEach(visitor);
         }
     }
 
@@ -215,7 +225,7 @@ public final class HashValue extends Value {
             forEach(visitor);
             return 0;
         }
-        return t.scan(cursor, count, entry -> show(entry, visitor));
+        return t.scan(cursor, count, visitor);
     }
 
     /** Shows one pair chosen at random, each with the same chance; the hash must not be empty. */
@@ -228,7 +238,8 @@ public final class HashValue extends Value {
             }
             showPacked(at, visitor);
         } else {
-            show(t.random(), visitor);
+            Bucket bucket = t.randomBucket();
+            bucket.show(ThreadLocalRandom.current().nextInt(bucket.count()), visitor);
         }
     }
 
@@ -236,12 +247,6 @@ public final class HashValue extends Value {
         int data = dataAt(at);
         int fieldLength = fieldLengthAt(at);
         visitor.pair(packed, data, fieldLength, packed, data + fieldLength, valueLengthAt(at));
-    }
-
-    private static void show(byte[] entry, PairVisitor visitor) {
-        int tail = PackedTable.tailOffset(entry);
-        visitor.pair(
-                entry, PackedTable.keyOffset(entry), PackedTable.keyLength(entry), entry, tail, entry.length - tail);
     }
 
     // ------------------------------------------------------------------ fields that expire
@@ -340,7 +345,7 @@ public final class HashValue extends Value {
             int valueLength,
             int hashMaxListpackEntries) {
         PackedTable t = table;
-        if (t == null && used + 10L + fieldLength + valueLength > PACKED_BYTES_MAX) {
+        if (t == null && used + 10L + fieldLength + valueLength > LISTPACK_BYTES_MAX) {
             t = useTable();
         }
         if (t != null) {
@@ -375,7 +380,7 @@ public final class HashValue extends Value {
         PackedTable t = table;
         if (t != null) {
             forgetTime(field, offset, length);
-            return t.remove(field, offset, length) != null;
+            return t.remove(field, offset, length);
         }
         int at = place(field, offset, length);
         if (at < 0) {
@@ -383,7 +388,7 @@ public final class HashValue extends Value {
         }
         openGap(at, nextAt(at) - at, 0);
         count--;
-        if (packed.length > 4 * FIRST_BYTES && used < packed.length >>> 2) {
+        if (!isBorrowed() && packed.length > 4 * FIRST_BYTES && used < packed.length >>> 2) {
             packed = Arrays.copyOf(packed, packed.length >>> 1);
         }
         return true;
@@ -407,7 +412,11 @@ public final class HashValue extends Value {
         int newUsed = used - oldSize + size;
         byte[] from = packed;
         if (newUsed > from.length) {
-            packed = Arrays.copyOf(from, Math.max(Math.max(FIRST_BYTES, newUsed), newUsed + (used >>> 1)));
+            packed = Arrays.copyOf(
+                    from,
+                    Math.max(
+                            Math.max(FIRST_BYTES, newUsed),
+                            newUsed + (used >>> (used < PACKED_BYTES_MAX / 2 ? 1 : 3))));
             shared = false;
         } else if (shared) {
             packed = from.clone();
@@ -497,5 +506,48 @@ public final class HashValue extends Value {
         packed[at] = (byte) LONG;
         INTS.set(packed, at + 1, length);
         return at + 5;
+    }
+
+    // ------------------------------------------------------------------ in a cell
+
+    @Override
+    protected int packedBytes() {
+        if (table == null) {
+            return used;
+        }
+        return table.isOneRun() ? table.first().usedBytes() : NOT_PACKED;
+    }
+
+    @Override
+    protected byte[] packedArray() {
+        return table == null ? packed : table.first().data();
+    }
+
+    @Override
+    protected int packedFormat() {
+        return table == null ? LISTPACK_FORMAT : TABLE_FORMAT;
+    }
+
+    @Override
+    protected int unpack(byte[] array, int format, int elements, int bytes) {
+        boolean listpack = format == LISTPACK_FORMAT;
+        PackedTable over = listpack ? null : PackedTable.over(array, elements, isBorrowed(), table);
+        byte[] pairs = listpack ? array : NONE;
+        if (table != over || packed != pairs) {
+            table = over;
+            packed = pairs;
+        }
+        used = listpack ? bytes : 0;
+        count = listpack ? elements : 0;
+        return 0;
+    }
+
+    @Override
+    protected void leaveBuffer() {
+        if (table == null) {
+            packed = Arrays.copyOf(packed, used);
+        } else {
+            table.compact();
+        }
     }
 }

@@ -22,6 +22,8 @@ final class IntegerSet {
     private byte[] bytes;
     private int width;
     private int count;
+    /** The array is a reused buffer, which is not worth shrinking. */
+    private boolean borrowed;
 
     IntegerSet() {
         this(2, new byte[2 * FIRST_COUNT], 0);
@@ -39,6 +41,24 @@ final class IntegerSet {
 
     int count() {
         return count;
+    }
+
+    int width() {
+        return width;
+    }
+
+    byte[] bytes() {
+        return bytes;
+    }
+
+    /** Takes over an array that holds, or is about to hold, so many numbers of that width. */
+    void adopt(byte[] array, int newWidth, int newCount, boolean isBorrowed) {
+        if (bytes != array) {
+            bytes = array;
+        }
+        width = newWidth;
+        count = newCount;
+        borrowed = isBorrowed;
     }
 
     int capacityBytes() {
@@ -105,7 +125,7 @@ final class IntegerSet {
         int needed = widthOf(value);
         if (needed > width) {
             widen(needed);
-        } else if (count * width == bytes.length) {
+        } else if ((count + 1L) * width > bytes.length) {
             bytes = Arrays.copyOf(bytes, capacity(count + 1) * width);
         }
         System.arraycopy(bytes, at * width, bytes, (at + 1) * width, (count - at) * width);
@@ -131,7 +151,7 @@ final class IntegerSet {
     void removeAt(int index) {
         System.arraycopy(bytes, (index + 1) * width, bytes, index * width, (count - index - 1) * width);
         count--;
-        if (count > 2 * FIRST_COUNT && count * width < bytes.length >> 2) {
+        if (!borrowed && count > 2 * FIRST_COUNT && count * width < bytes.length >> 2) {
             bytes = Arrays.copyOf(bytes, capacity(count) * width);
         }
     }

@@ -67,6 +67,14 @@ final class ListChunk {
         INTS.set(chunk, COUNT, count);
     }
 
+    /** Makes a chunk of any array, with so many bytes of elements in its middle; answers where they begin. */
+    static int format(byte[] array, int bytes, int count) {
+        int start = HEADER_BYTES + (array.length - HEADER_BYTES - bytes) / 2;
+        array[FLAGS] = 0;
+        set(array, start, start + bytes, count);
+        return start;
+    }
+
     static boolean isShared(byte[] chunk) {
         return (chunk[FLAGS] & SHARED) != 0;
     }

@@ -1,6 +1,6 @@
 package dev.vedette.store.keyspace.value;
 
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +20,26 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An element is named by its place: the chunk's index and the offset in it; places are valid until the next change.
  */
-public final class ListValue extends Value {
+public final class ListValue extends PackableValue {
 
     /** Bytes of a chunk when list-max-listpack-size limits the count only. */
     private static final int CHUNK_BYTES_MAX = 8192;
 
     private static final int FIRST_CHUNK_BYTES = 32;
     private static final int CHUNKS_SAMPLED = 64;
+
+    /**
+     * A new chunk has so many bytes for each chunk that there is. Both end chunks are half empty on average, which would
+     * double a list of a few kilobytes if they had the full size.
+     */
+    private static final int CHUNK_BYTES_STEP = 128;
+
+    private static final int SMALL_CHUNK_BYTES = 1024;
+    /** A list of more chunks is not considered for a cell. */
+    private static final int PACKED_CHUNKS_MAX = 8;
+
+    /** The lowest list-max-listpack-size, which is the packed format 0. */
+    private static final int LIMIT_MIN = -5;
 
     /** The chunk, when there is exactly one; else {@link ListChunk#NONE}. */
     private byte[] only = ListChunk.NONE;
@@ -35,8 +48,8 @@ public final class ListValue extends Value {
     private int head;
     private int chunkCount;
     private long size;
-    private final int chunkBytesMax;
-    private final int chunkElementsMax;
+    /** list-max-listpack-size when the list was made. */
+    private int limit;
 
     /**
      * An empty list.
@@ -45,18 +58,11 @@ public final class ListValue extends Value {
      *     many elements
      */
     public ListValue(int listMaxListpackSize) {
-        if (listMaxListpackSize < 0) {
-            chunkBytesMax = 2048 << Math.min(-listMaxListpackSize, 5);
-            chunkElementsMax = Integer.MAX_VALUE;
-        } else {
-            chunkBytesMax = CHUNK_BYTES_MAX;
-            chunkElementsMax = Math.max(1, listMaxListpackSize);
-        }
+        limit = Math.max(LIMIT_MIN, listMaxListpackSize);
     }
 
     private ListValue(ListValue other) {
-        chunkBytesMax = other.chunkBytesMax;
-        chunkElementsMax = other.chunkElementsMax;
+        limit = other.limit;
         only = other.only;
         byte[][] otherRing = other.ring;
         ring = otherRing == null ? null : otherRing.clone();
@@ -93,7 +99,7 @@ public final class ListValue extends Value {
         int sampled = Math.min(chunkCount, CHUNKS_SAMPLED);
         long chunkBytes = 0;
         for (int i = 0; i < sampled; i++) {
-            chunkBytes += (12L + chunk(i).length + 7) & ~7L;
+            chunkBytes += (12L + chunk((int) ((long) i * chunkCount / sampled)).length + 7) & ~7L;
         }
         return bytes + (sampled == 0 ? 0 : chunkBytes * chunkCount / sampled);
     }
@@ -104,6 +110,7 @@ public final class ListValue extends Value {
      */
     @Override
     public ListValue copy() {
+        detach();
         for (int i = 0; i < chunkCount; i++) {
             ListChunk.share(chunk(i));
         }
@@ -505,7 +512,7 @@ public final class ListValue extends Value {
         int leftUsed = ListChunk.used(left);
         int rightUsed = ListChunk.used(right);
         int count = ListChunk.count(left) + ListChunk.count(right);
-        if ((long) leftUsed + rightUsed > chunkBytesMax >>> 1 || count > chunkElementsMax) {
+        if ((long) leftUsed + rightUsed > chunkBytesMax() >>> 1 || count > chunkElementsMax()) {
             return ListChunk.NONE;
         }
         byte[] both = ListChunk.allocate(leftUsed + rightUsed, 0);
@@ -583,20 +590,34 @@ public final class ListValue extends Value {
 
     // ------------------------------------------------------------------ room
 
-    private boolean admits(byte[] chunk, int need) {
-        return (long) ListChunk.used(chunk) + need <= chunkBytesMax && ListChunk.count(chunk) < chunkElementsMax;
+    private int chunkBytesMax() {
+        return limit < 0 ? 2048 << -limit : CHUNK_BYTES_MAX;
     }
 
-    /** What a new chunk beside that one should hold: as much as its neighbour does, as the next will likely grow alike. */
+    private int chunkElementsMax() {
+        return limit < 0 ? Integer.MAX_VALUE : Math.max(1, limit);
+    }
+
+    private boolean admits(byte[] chunk, int need) {
+        return (long) ListChunk.used(chunk) + need <= chunkBytesMax() && ListChunk.count(chunk) < chunkElementsMax();
+    }
+
+    /** What a new chunk beside that one should hold. */
     private int newCapacity(int need, int neighbour) {
         if (chunkCount == 0) {
-            return Math.max(need, Math.min(FIRST_CHUNK_BYTES, chunkBytesMax));
+            return Math.max(need, Math.min(FIRST_CHUNK_BYTES, chunkBytesMax()));
         }
-        return Math.max(need, Math.min(chunkBytesMax, ListChunk.used(chunk(neighbour))));
+        byte[] beside = chunk(neighbour);
+        long wanted = ListChunk.count(beside) >= chunkElementsMax()
+                ? ListChunk.used(beside)
+                : Math.max(SMALL_CHUNK_BYTES, (long) CHUNK_BYTES_STEP * chunkCount);
+        int capacity = (int) Math.min(chunkBytesMax(), wanted);
+        // Elements are often of one length: then no room is left over.
+        return Math.max(need, capacity - capacity % need);
     }
 
     private int grownCapacity(int used, int need) {
-        return Math.max(used + need, Math.min(chunkBytesMax, (used + need) * 2));
+        return Math.max(used + need, Math.min(chunkBytesMax(), (used + need) * 2));
     }
 
     /**
@@ -609,7 +630,7 @@ public final class ListValue extends Value {
         int used = ListChunk.used(chunk);
         int capacity = chunk.length - ListChunk.HEADER_BYTES;
         int slack = capacity - used;
-        boolean full = capacity >= chunkBytesMax;
+        boolean full = capacity >= (chunkCount == 1 ? PACKED_BYTES_MAX / 2 : SMALL_CHUNK_BYTES / 2);
         if (slack - (slack >>> 2) >= need && slack >= (full ? used >>> 2 : used >>> 1)) {
             // Most of the room goes to this end, some stays at the other: pushes to both ends must not take turns
             // moving.
@@ -639,7 +660,7 @@ public final class ListValue extends Value {
 
     /** A list that became short holds on to little. */
     private void shrinkOnly() {
-        if (chunkCount == 1) {
+        if (chunkCount == 1 && !isBorrowed()) {
             byte[] chunk = chunk(0);
             int used = ListChunk.used(chunk);
             int capacity = chunk.length - ListChunk.HEADER_BYTES;
@@ -741,6 +762,75 @@ public final class ListValue extends Value {
             }
             head = 0;
             ring = smaller;
+        }
+    }
+
+    // ------------------------------------------------------------------ in a cell
+
+    @Override
+    protected int packedBytes() {
+        if (chunkCount > PACKED_CHUNKS_MAX || size > chunkElementsMax() || limit > LIMIT_MIN + 0xff) {
+            return NOT_PACKED;
+        }
+        long bytes = 0;
+        for (int i = 0; i < chunkCount; i++) {
+            bytes += ListChunk.used(chunk(i));
+        }
+        return (int) Math.min(bytes, NOT_PACKED);
+    }
+
+    @Override
+    protected byte[] packedArray() {
+        if (chunkCount > 1) {
+            byte[] all = ListChunk.allocate(packedBytes(), 0);
+            int end = ListChunk.HEADER_BYTES;
+            for (int i = 0; i < chunkCount; i++) {
+                byte[] chunk = chunk(i);
+                System.arraycopy(chunk, ListChunk.start(chunk), all, end, ListChunk.used(chunk));
+                end += ListChunk.used(chunk);
+            }
+            ListChunk.set(all, ListChunk.HEADER_BYTES, end, (int) size);
+            setOnly(all);
+        }
+        return only;
+    }
+
+    private void setOnly(byte[] chunk) {
+        if (only != chunk) {
+            only = chunk;
+        }
+        ring = null;
+        head = 0;
+        chunkCount = chunk.length == 0 ? 0 : 1;
+    }
+
+    @Override
+    protected int packedOffset() {
+        return chunkCount == 0 ? 0 : ListChunk.start(only);
+    }
+
+    @Override
+    protected int packedFormat() {
+        return limit - LIMIT_MIN;
+    }
+
+    @Override
+    protected int unpack(byte[] array, int format, int elements, int bytes) {
+        limit = format + LIMIT_MIN;
+        size = elements;
+        setOnly(elements == 0 ? ListChunk.NONE : array);
+        return ListChunk.format(array, bytes, elements);
+    }
+
+    @Override
+    protected void leaveBuffer() {
+        for (int i = 0; i < chunkCount; i++) {
+            byte[] chunk = chunk(i);
+            if (chunk.length == BUFFER_BYTES) {
+                setChunk(
+                        i,
+                        ListChunk.slice(chunk, ListChunk.start(chunk), ListChunk.end(chunk), ListChunk.count(chunk)));
+            }
         }
     }
 }

@@ -2,19 +2,15 @@ package dev.vedette.store.keyspace.value;
 
 import dev.vedette.store.keyspace.KeyHash;
 import java.util.Arrays;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table of members, each one array: a header of fixed length that belongs to the owner, then the member's bytes.
+ * The members of a sorted set, each one array: a header of fixed length that belongs to the owner, then the member's bytes.
  *
  * <p>Extendible hashing, as in the keyspace's own table: a directory over the first bits of the hash points to segments
  * of at most {@link #SLOTS_MAX} slots with linear probing and a tag byte for each slot. A full segment splits in two, two
  * sparse neighbours merge into one, so no step of growth or shrinking touches more than two segments (and, rarely, the
  * directory, which is some hundred times smaller than the table).
- *
- * <p>Every segment but a lone one has {@link #SLOTS_MAX} slots. That makes a fair random choice cheap: a directory
- * position and a slot are drawn, weighed by how many positions the segment takes, and drawn again when the slot is empty.
  *
  * <p>A scan's cursor is a prefix of the hash, so growth between two steps moves nothing across it.
  *
@@ -34,8 +30,8 @@ final class MemberTable {
     /** Cursors leave out this many low bits of the hash, to stay positive and short. */
     private static final int CURSOR_SHIFT = 16;
 
-    /** Bytes of an object header with length and the reference to it, and what segments take for each member. */
-    private static final int MEMBER_OVERHEAD_BYTES = 16 + 8;
+    /** Bytes of an array's header and, on average, its padding. */
+    private static final int MEMBER_OVERHEAD_BYTES = 16;
 
     private final int header;
     /** Names this table to its own segments; a new one leaves all of them behind. */
@@ -386,26 +382,6 @@ final class MemberTable {
     }
 
     // ------------------------------------------------------------------ walking
-
-    /** A member chosen at random, each with the same chance; the table must not be empty. */
-    byte[] random(RandomGenerator random) {
-        if (size == 0) {
-            throw new IllegalStateException("nothing to choose from");
-        }
-        while (true) {
-            long bits = random.nextLong();
-            Segment segment = directory[(int) (bits >>> 32) & directory.length - 1];
-            int shallower = globalDepth - segment.depth;
-            // A segment that takes 2^n positions of the directory comes up that much too often.
-            if (shallower > 0 && (random.nextInt() & (1 << shallower) - 1) != 0) {
-                continue;
-            }
-            byte[] entry = segment.slots[(int) bits & segment.tags.length - 1];
-            if (entry != null) {
-                return entry;
-            }
-        }
-    }
 
     /** Takes the entries one by one, in no order. Any change of the table ends its use. */
     final class Walk {

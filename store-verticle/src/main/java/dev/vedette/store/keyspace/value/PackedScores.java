@@ -9,16 +9,19 @@ import java.util.Arrays;
  * A small sorted set in one array: its members one after the other, in ascending order of (score, member).
  *
  * <pre>
- *   score    member length                member
- *   8 bytes  1 byte, or 0xff and 4 bytes
+ *   score            member length                member
+ *   2, 4 or 8 bytes  1 byte, or 0xff and 4 bytes
  * </pre>
  *
- * Everything is found by walking from the start, which for some hundred members costs less than any index.
+ * Everything is found by walking from the start, which for some hundred members costs less than any index. All scores
+ * are as wide as the widest needs: integers of 2 or 4 bytes, or doubles.
  */
 final class PackedScores {
 
     private static final VarHandle DOUBLES =
             MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle SHORTS =
+            MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
     private static final int FIRST_BYTES = 24;
@@ -26,23 +29,43 @@ final class PackedScores {
     private byte[] data;
     private int end;
     private int count;
+    /** Bytes of each score. */
+    private int width;
+    /** The array is a reused buffer, which is not worth shrinking. */
+    private boolean borrowed;
 
     PackedScores() {
-        this(new byte[FIRST_BYTES], 0, 0);
+        this(new byte[FIRST_BYTES], 0, 0, Short.BYTES);
     }
 
-    private PackedScores(byte[] data, int end, int count) {
+    private PackedScores(byte[] data, int end, int count, int width) {
+        this.width = width;
         this.data = data;
         this.end = end;
         this.count = count;
     }
 
     PackedScores copy() {
-        return new PackedScores(Arrays.copyOf(data, end), end, count);
+        return new PackedScores(Arrays.copyOf(data, end), end, count, width);
     }
 
     int count() {
         return count;
+    }
+
+    int width() {
+        return width;
+    }
+
+    /** Takes over an array that holds, or is about to hold, so many pairs in so many bytes. */
+    void adopt(byte[] array, int scoreWidth, int pairs, int bytes, boolean isBorrowed) {
+        if (data != array) {
+            data = array;
+        }
+        width = scoreWidth;
+        count = pairs;
+        end = bytes;
+        borrowed = isBorrowed;
     }
 
     int capacityBytes() {
@@ -61,22 +84,26 @@ final class PackedScores {
     }
 
     double score(int at) {
-        return (double) DOUBLES.get(data, at);
+        return switch (width) {
+            case Short.BYTES -> (short) SHORTS.get(data, at);
+            case Integer.BYTES -> (int) INTS.get(data, at);
+            default -> (double) DOUBLES.get(data, at);
+        };
     }
 
     int memberLength(int at) {
-        int length = data[at + 8] & 0xff;
-        return length == 0xff ? (int) INTS.get(data, at + 9) : length;
+        int length = data[at + width] & 0xff;
+        return length == 0xff ? (int) INTS.get(data, at + width + 1) : length;
     }
 
     int memberOffset(int at) {
-        return data[at + 8] == (byte) 0xff ? at + 13 : at + 9;
+        return data[at + width] == (byte) 0xff ? at + width + 5 : at + width + 1;
     }
 
     /** Where the pair after that one begins. */
     int after(int at) {
-        int length = data[at + 8] & 0xff;
-        return length == 0xff ? at + 13 + (int) INTS.get(data, at + 9) : at + 9 + length;
+        int length = data[at + width] & 0xff;
+        return length == 0xff ? at + width + 5 + (int) INTS.get(data, at + width + 1) : at + width + 1 + length;
     }
 
     /** Where the pair of that rank begins; the rank is at most the count. */
@@ -95,12 +122,12 @@ final class PackedScores {
         if (length < 0xff) {
             byte first = length == 0 ? 0 : member[offset];
             while (at < end) {
-                int otherLength = data[at + 8] & 0xff;
-                int otherEnd = at + 9 + otherLength;
+                int otherLength = data[at + width] & 0xff;
+                int otherEnd = at + width + 1 + otherLength;
                 if (otherLength == length) {
                     if (length == 0
-                            || data[at + 9] == first
-                                    && Arrays.equals(data, at + 9, otherEnd, member, offset, offset + length)) {
+                            || data[at + width + 1] == first
+                                    && Arrays.equals(data, at + width + 1, otherEnd, member, offset, offset + length)) {
                         return at;
                     }
                 } else if (otherLength == 0xff) {
@@ -134,6 +161,7 @@ final class PackedScores {
 
     /** Puts in a member that is not there. */
     void insert(double score, byte[] member, int offset, int length) {
+        widenFor(score);
         int at = 0;
         while (at < end) {
             double other = score(at);
@@ -152,23 +180,44 @@ final class PackedScores {
 
     /** Puts in a member that comes after all others. */
     void append(double score, byte[] member, int offset, int length) {
+        widenFor(score);
         insertAt(end, score, member, offset, length);
     }
 
+    private void widenFor(double score) {
+        int needed = score == (short) score ? Short.BYTES : score == (int) score ? Integer.BYTES : Double.BYTES;
+        if (needed <= width) {
+            return;
+        }
+        if (count > 0) {
+            PackedScores wide = new PackedScores(new byte[end + count * (needed - width) + FIRST_BYTES], 0, 0, needed);
+            for (int at = 0; at < end; at = after(at)) {
+                wide.insertAt(wide.end, score(at), data, memberOffset(at), memberLength(at));
+            }
+            data = wide.data;
+            end = wide.end;
+        }
+        width = needed;
+    }
+
     private void insertAt(int at, double score, byte[] member, int offset, int length) {
-        int taken = length + (length < 0xff ? 9 : 13);
+        int taken = length + width + (length < 0xff ? 1 : 5);
         if (data.length - end < taken) {
             int needed = end + taken;
             data = Arrays.copyOf(data, needed + Math.min(needed >> 1, 512));
         }
         System.arraycopy(data, at, data, at + taken, end - at);
-        // Redis's packed form keeps integers as such, which have no minus zero.
-        DOUBLES.set(data, at, score + 0.0);
+        switch (width) {
+            case Short.BYTES -> SHORTS.set(data, at, (short) score);
+            case Integer.BYTES -> INTS.set(data, at, (int) score);
+            // Redis's packed form keeps integers as such, which have no minus zero.
+            default -> DOUBLES.set(data, at, score + 0.0);
+        }
         if (length < 0xff) {
-            data[at + 8] = (byte) length;
+            data[at + width] = (byte) length;
         } else {
-            data[at + 8] = (byte) 0xff;
-            INTS.set(data, at + 9, length);
+            data[at + width] = (byte) 0xff;
+            INTS.set(data, at + width + 1, length);
         }
         System.arraycopy(member, offset, data, at + taken - length, length);
         end += taken;
@@ -180,7 +229,7 @@ final class PackedScores {
         System.arraycopy(data, to, data, from, end - to);
         end -= to - from;
         count -= pairs;
-        if (data.length > 4 * FIRST_BYTES && end < data.length >> 2) {
+        if (!borrowed && data.length > 4 * FIRST_BYTES && end < data.length >> 2) {
             data = Arrays.copyOf(data, end + (end >> 1));
         }
     }

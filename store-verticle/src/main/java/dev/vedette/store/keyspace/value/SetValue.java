@@ -1,8 +1,7 @@
 package dev.vedette.store.keyspace.value;
 
 import dev.vedette.store.keyspace.Decimals;
-import dev.vedette.store.keyspace.KeyHash;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
 import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
@@ -10,60 +9,73 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set. While all members are canonical 64-bit integers and not too many, a sorted array of integers ({@code intset});
- * otherwise a hash table with one array for each member ({@code hashtable}). It never goes back by itself.
+ * otherwise a {@link PackedTable} ({@code hashtable}). It never goes back by itself.
  */
-public final class SetValue extends Value {
+public final class SetValue extends PackableValue {
 
     /** Above this many integers even a larger limit is not obeyed, as in Redis. */
     private static final int INTSET_ENTRIES_MAX = 1 << 30;
 
+    /** The format of a packed table; that of an intset is its width. */
+    private static final int TABLE_FORMAT = 0;
+
     private @Nullable IntegerSet integers;
-    private @Nullable MemberTable members;
+    private @Nullable PackedTable members;
 
     /** An empty set of integers, until something else is added. */
     public SetValue() {
         integers = new IntegerSet();
     }
 
-    private SetValue(@Nullable IntegerSet integers, @Nullable MemberTable members) {
+    private SetValue(@Nullable IntegerSet integers, @Nullable PackedTable members) {
         this.integers = integers;
         this.members = members;
     }
 
     /** An empty set in the form that suits its first member. */
     public static SetValue forMember(byte[] array, int offset, int length) {
-        return Decimals.isInteger(array, offset, length) ? new SetValue() : new SetValue(null, new MemberTable(0, 1));
+        return Decimals.isInteger(array, offset, length) ? new SetValue() : new SetValue(null, new PackedTable());
     }
 
-    /** An empty {@code hashtable} set with room for so many members: for a loader. */
+    /** An empty {@code hashtable} set. It grows in small steps, so it has no use for the hint. */
     public static SetValue hashtable(int sizeHint) {
-        return new SetValue(null, new MemberTable(0, sizeHint));
+        return new SetValue(null, new PackedTable());
     }
 
     @Override
     public int warmSlot(long hash) {
-        MemberTable large = members;
-        return large == null ? 0 : large.warmSlot(hash);
+        PackedTable large = members;
+        return large == null ? 0 : large.bucket(hash).warmSlots();
     }
 
     @Override
     public int warmElement(long hash) {
-        MemberTable large = members;
-        return large == null ? 0 : large.warmEntry(hash);
+        PackedTable large = members;
+        return large == null ? 0 : large.bucket(hash).warmEntry(hash);
     }
 
     /**
      * A set of its own with the same members in the same form. What the two share is copied when one of them changes it,
-     * some hundred members at a time, and the copy may be read by another thread meanwhile.
+     * some dozen members at a time, and the copy may be read by another thread meanwhile.
      */
     @Override
     public SetValue copy() {
+        detach();
         IntegerSet ints = integers;
         return ints != null ? new SetValue(ints.copy(), null) : new SetValue(null, table().copy());
     }
 
-    private MemberTable table() {
-        MemberTable table = members;
+    /** Gives back spare room, as after loading. */
+    public void compact() {
+        if (integers != null) {
+            integers = integers.copy();
+        } else {
+            table().compact();
+        }
+    }
+
+    private PackedTable table() {
+        PackedTable table = members;
         if (table == null) {
             throw new IllegalStateException("an intset has no table");
         }
@@ -78,7 +90,7 @@ public final class SetValue extends Value {
         if (ints != null) {
             return Decimals.isInteger(array, offset, length) && ints.contains(Decimals.parse(array, offset, length));
         }
-        return table().find(KeyHash.of(array, offset, length), array, offset, length) != null;
+        return table().contains(array, offset, length);
     }
 
     /**
@@ -99,20 +111,14 @@ public final class SetValue extends Value {
             }
             toTable(ints);
         }
-        MemberTable table = table();
-        long hash = KeyHash.of(array, offset, length);
-        if (table.find(hash, array, offset, length) != null) {
-            return false;
-        }
-        table.insert(hash, Arrays.copyOfRange(array, offset, offset + length));
-        return true;
+        return table().add(array, offset, length);
     }
 
     private void toTable(IntegerSet ints) {
-        MemberTable table = new MemberTable(0, ints.count() + 1);
+        PackedTable table = new PackedTable();
         for (int i = 0; i < ints.count(); i++) {
             byte[] member = Decimals.bytes(ints.get(i));
-            table.insert(MemberTable.hashOf(member, 0), member);
+            table.add(member, 0, member.length);
         }
         members = table;
         integers = null;
@@ -132,14 +138,19 @@ public final class SetValue extends Value {
             ints.removeAt(at);
             return true;
         }
-        return table().remove(KeyHash.of(array, offset, length), array, offset, length) != null;
+        return table().remove(array, offset, length);
     }
 
     /** A member chosen at random, each with the same chance, as an array that must not be changed. */
     public byte[] random() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         IntegerSet ints = integers;
-        return ints != null ? Decimals.bytes(ints.get(random.nextInt(ints.count()))) : table().random(random);
+        if (ints != null) {
+            return Decimals.bytes(ints.get(random.nextInt(ints.count())));
+        }
+        Bucket bucket = table().randomBucket();
+        int index = random.nextInt(bucket.count());
+        return Arrays.copyOfRange(bucket.array(index), bucket.keyOffset(index), bucket.valueEnd(index));
     }
 
     /** Removes a member chosen at random and answers it. */
@@ -152,7 +163,7 @@ public final class SetValue extends Value {
             return member;
         }
         byte[] member = random();
-        table().remove(MemberTable.hashOf(member, 0), member, 0, member.length);
+        table().remove(member, 0, member.length);
         return member;
     }
 
@@ -183,9 +194,9 @@ public final class SetValue extends Value {
     /** Shows the members one by one: integers in ascending order, others in no order. Ends with the set's next change. */
     public final class Members {
         private final @Nullable IntegerSet ints = integers;
-        private final MemberTable.@Nullable Walk walk = members == null ? null : members.walk();
+        private final PackedTable.@Nullable Cursor walk = members == null ? null : members.cursor();
         private int index;
-        private byte[] array = new byte[ints == null ? 0 : Decimals.LENGTH_MAX];
+        private byte[] array = new byte[Decimals.LENGTH_MAX];
         private int length;
 
         /** Goes to the next member; false at the end. */
@@ -198,12 +209,14 @@ public final class SetValue extends Value {
                 length = Decimals.write(ofIntegers.get(index++), array, 0);
                 return true;
             }
-            byte[] member = walk == null ? null : walk.next();
-            if (member == null) {
+            if (walk == null || !walk.next()) {
                 return false;
             }
-            array = member;
-            length = member.length;
+            length = walk.bucket.keyLength(walk.index);
+            if (length > array.length) {
+                array = new byte[Math.max(length, Bucket.INLINE_BYTES_MAX)];
+            }
+            System.arraycopy(walk.bucket.array(walk.index), walk.bucket.keyOffset(walk.index), array, 0, length);
             return true;
         }
 
@@ -238,7 +251,11 @@ public final class SetValue extends Value {
             }
             return 0;
         }
-        return table().scan(cursor, count, member -> visitor.member(member, 0, member.length));
+        return table().scan(
+                        cursor,
+                        count,
+                        (array, offset, length, values, valueOffset, valueLength) ->
+                                visitor.member(array, offset, length));
     }
 
     // ------------------------------------------------------------------ as a value
@@ -268,5 +285,48 @@ public final class SetValue extends Value {
     public long memoryBytes() {
         IntegerSet ints = integers;
         return 24 + (ints != null ? 24 + 16 + ints.capacityBytes() : table().memoryBytes());
+    }
+
+    // ------------------------------------------------------------------ in a cell
+
+    @Override
+    protected int packedBytes() {
+        if (integers != null) {
+            return integers.count() * integers.width();
+        }
+        return table().isOneRun() ? table().first().usedBytes() : NOT_PACKED;
+    }
+
+    @Override
+    protected byte[] packedArray() {
+        return integers != null ? integers.bytes() : table().first().data();
+    }
+
+    @Override
+    protected int packedFormat() {
+        return integers != null ? integers.width() : TABLE_FORMAT;
+    }
+
+    @Override
+    protected int unpack(byte[] array, int format, int elements, int bytes) {
+        if (format == TABLE_FORMAT) {
+            PackedTable over = PackedTable.over(array, elements, isBorrowed(), members);
+            if (members != over) {
+                members = over;
+                integers = null;
+            }
+        } else {
+            if (integers == null) {
+                integers = new IntegerSet();
+                members = null;
+            }
+            integers.adopt(array, format, elements, isBorrowed());
+        }
+        return 0;
+    }
+
+    @Override
+    protected void leaveBuffer() {
+        compact();
     }
 }

@@ -1,9 +1,10 @@
 package dev.vedette.store.keyspace.value;
 
 import dev.vedette.store.keyspace.KeyHash;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * member and a counted tree by order over the same elements ({@code skiplist}, as Redis names its own structure for
  * that). A set never goes back to the packed form by itself.
  */
-public final class SortedSetValue extends Value {
+public final class SortedSetValue extends PackableValue {
 
     /** Options of {@link #put}, bits: add only members that are not there. */
     public static final int NX = 1;
@@ -165,7 +166,7 @@ public final class SortedSetValue extends Value {
                 resultScore = score;
                 return Outcome.ADDED;
             }
-            unpack(small);
+            toTree(small);
         }
         MemberTable members = table();
         long hash = KeyHash.of(array, offset, length);
@@ -220,7 +221,7 @@ public final class SortedSetValue extends Value {
         return resultScore;
     }
 
-    private void unpack(PackedScores small) {
+    private void toTree(PackedScores small) {
         MemberTable members = new MemberTable(ScoreTree.HEADER, small.count() + 1);
         ScoreTree order = new ScoreTree();
         for (int at = 0; at < small.end(); at = small.after(at)) {
@@ -520,5 +521,40 @@ public final class SortedSetValue extends Value {
                 + (small != null
                         ? 24 + 16 + small.capacityBytes()
                         : table().memoryBytes() + TREE_BYTES_PER_ELEMENT * table().size());
+    }
+
+    // ------------------------------------------------------------------ in a cell
+
+    @Override
+    protected int packedBytes() {
+        return packed != null ? packed.end() : NOT_PACKED;
+    }
+
+    @Override
+    protected byte[] packedArray() {
+        return Objects.requireNonNull(packed).data();
+    }
+
+    @Override
+    protected int packedFormat() {
+        return Objects.requireNonNull(packed).width();
+    }
+
+    @Override
+    protected int unpack(byte[] array, int format, int elements, int bytes) {
+        if (packed == null) {
+            packed = new PackedScores();
+            table = null;
+            tree = null;
+        }
+        packed.adopt(array, format, elements, bytes, isBorrowed());
+        return 0;
+    }
+
+    @Override
+    protected void leaveBuffer() {
+        if (packed != null) {
+            packed = packed.copy();
+        }
     }
 }

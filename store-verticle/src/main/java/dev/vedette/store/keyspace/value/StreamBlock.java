@@ -23,6 +23,7 @@ final class StreamBlock {
     static final int SAME_FIELDS = 2;
 
     private static final int FIRST_BYTES_MIN = 64;
+    private static final int SPARE_BYTES = 256;
 
     final long millis;
     final long sequence;
@@ -200,7 +201,8 @@ final class StreamBlock {
     private void ensure(long more) {
         long needed = bytes() + more;
         if (needed > pack.length) {
-            long wanted = Math.max(needed, pack.length + (pack.length >>> 1));
+            // Most streams are a block or two, so the spare room of the last one counts.
+            long wanted = needed + Math.max(Math.min(pack.length >>> 1, SPARE_BYTES), pack.length >>> 3);
             pack = Arrays.copyOf(pack, (int) Math.min(wanted, Integer.MAX_VALUE - 16));
         }
     }

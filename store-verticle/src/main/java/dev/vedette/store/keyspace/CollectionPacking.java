@@ -1,0 +1,160 @@
+package dev.vedette.store.keyspace;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+
+/**
+ * Moves the small collections of one database between cells and objects.
+ *
+ * <pre>
+ *            lookup                 grown too large, or hot
+ *   cell  ----------&gt;  open  -------------------------------&gt;  object
+ *     ^   &lt;----------                                             |
+ *     |    write-back              small, within a second         |
+ *     +-----------------------------------------------------------+
+ * </pre>
+ *
+ * <p>Opening copies the collection. That is cheaper than following references to objects that are not in the processor's
+ * cache, but not for a key that is used all the time: such hot keys stay objects for the rest of the second. An object
+ * that waits to be packed counts with the size of its cell, so reading never changes {@code used_memory}.
+ *
+ * <p>Snapshots see a write-back as they see a SET: a cell that one of them needs is replaced, not overwritten.
+ */
+final class CollectionPacking {
+
+    /** A key is hot when it was opened so often in one period. */
+    static final int HOT_OPENS = 32;
+
+    static final long PERIOD_MILLIS = 1000;
+
+    private static final int HOT_KEYS_MAX = 1024;
+    private static final int COUNTERS = 2048;
+    private static final int COUNT_MASK = 0xff;
+
+    private final Cells cells;
+    private final OpenCollections open;
+    /** Keys of objects that are small enough to be packed. Not the entries: those may be deleted and large by then. */
+    private final Deque<byte[]> waiting = new ArrayDeque<>(0);
+
+    /** By the low bits of a key's hash: 24 other bits of it, and how often it was opened. */
+    private int[] counters = {};
+
+    private long periodMillis;
+    private int due;
+
+    CollectionPacking(Cells cells, OpenCollections open) {
+        this.cells = cells;
+        this.open = open;
+    }
+
+    /** Closes all open collections of the database, and stores those that may have changed. */
+    void writeBack(Database database) {
+        while (!open.isEmpty()) {
+            OpenCollections.Handle handle = open.last();
+            if (handle.place != 0) {
+                boolean hot = isHot(handle.hash) && !database.keyspace().isSnapshotActive();
+                if (hot || handle.dirty && !store(database, handle)) {
+                    Segment segment = database.segment(handle.hash);
+                    database.toObject(segment, segment.slotOf(handle.hash, handle.place));
+                }
+            }
+            open.closeLast();
+        }
+    }
+
+    private boolean isHot(long hash) {
+        if (counters.length == 0) {
+            counters = new int[COUNTERS];
+        }
+        int index = (int) hash & COUNTERS - 1;
+        int tag = (int) (hash >>> 32) & ~COUNT_MASK;
+        int counter = counters[index];
+        int opens = (counter & ~COUNT_MASK) == tag ? (counter & COUNT_MASK) + 1 : 1;
+        counters[index] = tag | opens % HOT_OPENS;
+        return opens == HOT_OPENS && waiting.size() < HOT_KEYS_MAX;
+    }
+
+    /** Writes the value to its cell or to a new one; false when no cell takes it. */
+    private boolean store(Database database, OpenCollections.Handle handle) {
+        PackableValue value = handle.value();
+        int place = handle.place;
+        long address = cells.address(place);
+        int upToValue = (int) (PackedString.valueAddress(address, PackedString.header(address)) - address);
+        int length = PackedCollection.length(value);
+        Segment segment = database.segment(handle.hash);
+        if (cells.suits(place, upToValue + length) && database.keyspace().mayOverwrite(segment, address)) {
+            PackedCollection.write(address, value, length);
+            return true;
+        }
+        int other = cells.allocate(upToValue + length);
+        if (other == 0) {
+            return false;
+        }
+        PackedString.copy(address, cells.address(other), upToValue);
+        PackedCollection.write(cells.address(other), value, length);
+        segment.setPlace(segment.slotOf(handle.hash, place), other);
+        handle.place = other;
+        database.markUnseen(segment, other);
+        database.keyspace().free(cells, segment, place);
+        return true;
+    }
+
+    /** An object entry has come or changed: it will be packed if it is small. */
+    void offer(Entry entry) {
+        if (entry.packing == Entry.Packing.NONE && open.isEnabled() && entry.cellBytes() > 0) {
+            waiting.add(entry.key);
+            entry.packing = Entry.Packing.WAITING;
+        }
+    }
+
+    /**
+     * Once a period, packs the objects that wait for it, until the deadline ({@link System#nanoTime}). No snapshot may be in
+     * progress.
+     *
+     * @return true when there is more to do
+     */
+    boolean packWaiting(Database database, long deadlineNanos) {
+        long now = database.keyspace().nowMillis();
+        if (Math.abs(now - periodMillis) >= PERIOD_MILLIS) {
+            periodMillis = now;
+            Arrays.fill(counters, 0);
+            database.content().bytes.measure();
+            due = waiting.size();
+        }
+        while (due > 0) {
+            due--;
+            pack(database, waiting.remove());
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                break;
+            }
+        }
+        return due > 0;
+    }
+
+    private void pack(Database database, byte[] key) {
+        long hash = KeyHash.of(key, 0, key.length);
+        Segment segment = database.segment(hash);
+        int slot = segment.find(hash, key, 0, key.length);
+        if (slot < 0 || segment.place(slot) != 0) {
+            return;
+        }
+        Entry entry = segment.object(slot);
+        int size = entry.cellBytes();
+        int place = size == 0 ? 0 : cells.allocate(size);
+        if (place == 0) {
+            entry.packing = size == 0 ? Entry.Packing.NONE : Entry.Packing.NO_CELL;
+            database.content().bytes.changing(entry);
+            return;
+        }
+        PackableValue value = (PackableValue) entry.value;
+        int length = PackedCollection.length(value);
+        long address = cells.address(place);
+        PackedString.write(
+                address, PackedCollection.flags(value), entry.access, key, 0, key.length, length, entry.expireAtMillis);
+        PackedCollection.write(address, value, length);
+        database.content().bytes.removed(entry);
+        segment.setPlace(slot, place);
+        segment.dropObjectsIfNone();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.vedette.store.keyspace.value;
+
+import dev.vedette.store.keyspace.PackableValue;
+import dev.vedette.store.keyspace.ValueType;
+
+/** The {@link PackableValue.Factory} of a server's keyspace. */
+public final class EmptyValues {
+
+    private EmptyValues() {}
+
+    /** An empty collection of that type, to unpack a cell into. */
+    public static PackableValue of(ValueType type) {
+        return switch (type) {
+            case LIST -> new ListValue(-1);
+            case SET -> new SetValue();
+            case ZSET -> new SortedSetValue(new PackedScores(), null, null);
+            case HASH -> new HashValue();
+            case STRING, STREAM, MODULE -> throw new IllegalArgumentException(type + " is no packable collection");
+        };
+    }
+}
