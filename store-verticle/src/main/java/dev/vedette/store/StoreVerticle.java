@@ -321,7 +321,8 @@ public final class StoreVerticle extends VerticleBase {
         }
         Future<Void> stopped = serving.stopListening();
         serving.hangUp();
-        return Future.join(stopped, listening.unregister());
+        return Future.join(stopped, listening.unregister())
+                .onComplete(done -> server().scripting.close());
     }
 
     private StoreServer server() {

@@ -145,10 +145,11 @@ public final class Lua {
     private static final ThreadLocal<Scratch> SCRATCH = ThreadLocal.withInitial(Scratch::new);
 
     private static final class Scratch {
-        private final MemorySegment bytes = Arena.global().allocate(SCRATCH_BYTES, 16);
-        private final MemorySegment length = Arena.global().allocate(ValueLayout.JAVA_LONG);
-        private final MemorySegment debug = Arena.global().allocate(DEBUG_BYTES, 16);
-        private final long what = Arena.global().allocateFrom("Sl").address();
+        private final Arena arena = Arena.ofAuto();
+        private final MemorySegment bytes = arena.allocate(SCRATCH_BYTES, 16);
+        private final MemorySegment length = arena.allocate(ValueLayout.JAVA_LONG);
+        private final MemorySegment debug = arena.allocate(DEBUG_BYTES, 16);
+        private final long what = arena.allocateFrom("Sl").address();
     }
 
     private Lua() {}

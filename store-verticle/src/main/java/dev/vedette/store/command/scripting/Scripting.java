@@ -217,6 +217,12 @@ public final class Scripting implements Scripts {
         return present;
     }
 
+    /** The server has stopped. Lua's callbacks are roots for the collector: until they go, all its data stays in memory. */
+    public void close() {
+        flush();
+        machines().dropFunctions();
+    }
+
     private ScriptMachines machines() {
         ScriptMachines present = machines;
         if (present == null) {
