@@ -14,6 +14,7 @@ import dev.vedette.launcher.node.Banner;
 import dev.vedette.launcher.node.Daemon;
 import dev.vedette.launcher.node.MemoryWatch;
 import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.launcher.node.Preloading;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,7 @@ public final class ServerMain {
             new SentinelMain(log).run(commandLine);
             return;
         }
+        CompletableFuture<Void> preloaded = Preloading.begin();
         ServerConfig config = parse(commandLine);
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
             exit(Daemon.start(log));
@@ -74,6 +77,7 @@ public final class ServerMain {
         ProcessLog.install(log);
         MemoryWatch.begin(log, ProcessEnd::exit);
         Banner.starting(log, arguments.length > 0);
+        preloaded.join();
         start(config, clusterFile(commandLine, log));
     }
 
