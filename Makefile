@@ -4,7 +4,7 @@ MVN = JAVA_HOME="$$(scripts/jdk25.sh)" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+
 
 .PHONY: build packages image test-packages test-kubernetes test test-hosts try-alerts sim demo clean bench bench-aof bench-tls bench-quick \
 	bench-throughput bench-memory \
-	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-limits \
+	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
 	bench-proportion bench-first-calls bench-console format
 
 build: ## Compiles, packs launcher/target/dist and the archive, makes the start-up caches.
@@ -51,15 +51,15 @@ format: ## Brings every source file into the project's format.
 bench-quick: ## Throughput against redis-server, a few minutes.
 	bench/quick.py
 
-bench: ## All that is compared with redis-server, an hour and a half; writes docs/benchmarks/latest.md.
-	$(MAKE) bench-throughput bench-memory bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover
+bench: ## All that is compared with redis-server, two hours and a half; writes docs/benchmarks/latest.md.
+	$(MAKE) bench-throughput bench-memory bench-churn bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover
 	bench/report.py
 
 bench-throughput: ## Ten commands, two sizes, three pipelines, against redis-server; 20 minutes.
 	bench/throughput.py
 
-bench-memory: ## Resident memory for the same data, against redis-server; 10 minutes.
-	bench/memory.py
+bench-memory: ## Resident memory for the same data, against redis-server; 45 minutes. ARGS="--rounds 1 --only hashes".
+	bench/memory.py $(ARGS)
 
 bench-aof: bench/target/bench.jar ## What the append-only file costs, and how soon it is loaded, against redis-server; 15 minutes. ARGS="--only always".
 	bench/aof.py $(ARGS)
@@ -109,7 +109,10 @@ bench-micro: bench/target/bench.jar ## Time and bytes of the store's pieces, und
 BENCH_JAVA = "$$(scripts/jdk25.sh)/bin/java" @launcher/src/dist/jvm/common.options @launcher/src/dist/jvm/store.options \
 	-cp 'bench/target/bench.jar:bench/target/lib/*'
 
-bench-churn: bench/target/bench.jar ## What an hour of overwrites and deletes does to memory; 2 minutes. ARGS="keys operations".
+bench-churn: ## Memory of master and replica after an hour's mixed writes, against redis-server; 20 minutes. ARGS="--rounds 1".
+	bench/churn.py $(ARGS)
+
+bench-overwrites: bench/target/bench.jar ## What an hour of overwrites and deletes does to the table of strings; 2 minutes. ARGS="keys operations".
 	$(BENCH_JAVA) dev.vedette.bench.Churn $(ARGS)
 
 bench/target/bench.jar: $(shell find wire store-verticle replication-verticle bench -path '*/src/main/*' -name '*.java')

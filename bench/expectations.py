@@ -20,8 +20,8 @@ SENTENCES = (
     "Latencies are like Redis's in the middle and worse at the edge: the slowest hundredth of requests takes"
     " {Latency at half of the maximum rate/p99 steady/ratio} times as long.",
     "Five million short strings take {Resident memory/5,000,000 keys, values of 3 bytes/ratio} of Redis's memory, but an"
-    " empty server takes {Resident memory/an empty server/ours} MB, and 100,000 small hashes"
-    " {Resident memory/100,000 hashes of 10 fields/ratio} times as much as there.",
+    " empty server takes {Resident memory/an empty server/ours} MB; above that, 100,000 small hashes take"
+    " {Resident memory/100,000 hashes of 10 fields/ratio} of what they take there.",
     "When a master dies, clients write again after {Failovers/kill: death to first write/ours} ms (Redis:"
     " {Failovers/kill: death to first write/redis} ms); of {Failovers/kill: acknowledged/ours} acknowledged"
     " writes {Failovers/kill: lost/ours} were lost by that.",

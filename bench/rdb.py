@@ -33,7 +33,7 @@ def main():
     folders = {}
     for start in (servers.vedette, servers.redis):
         with start() as server:
-            memory.fill(server, "strings", keys, 32)
+            memory.fill(server, "string", keys, 32)
             server.command("SAVE")  # compiles, warms the file system
             folders[start] = tempfile.mkdtemp(prefix="bench-rdb-")
             for _ in range(rounds):

@@ -24,6 +24,7 @@ PAGE = os.path.join(servers.HOME, "docs", "benchmarks", "latest.md")
 TITLES = {
     "throughput": "Throughput and CPU",
     "memory": "Resident memory",
+    "churn": "Memory after mixed writes",
     "aof": "The append-only file",
     "tls": "Throughput with TLS",
     "latency": "Latency at half of the maximum rate",
@@ -52,6 +53,15 @@ def keep(name, rows, note=""):
     with open(os.path.join(FOUND, name + ".json"), "w") as file:
         json.dump({"name": name, "note": note, "when": datetime.date.today().isoformat(), "commit": commit(),
                    "rows": rows}, file, indent=1)
+
+
+def merged(name, rows):
+    """The rows that were kept under that name, with these in the place of their namesakes."""
+    path = os.path.join(FOUND, name + ".json")
+    if not os.path.exists(path):
+        return rows
+    with open(path) as file:
+        return list({entry["what"]: entry for entry in json.load(file)["rows"] + rows}.values())
 
 
 def reached(entry):

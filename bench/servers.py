@@ -254,7 +254,10 @@ def send(to, replies, batch):
     to.sendall(b"".join(batch))
     for _ in batch:
         reply = replies.readline()
-        if reply[:1] not in (b"+", b":"):
+        if reply[:1] == b"$":
+            if reply[1:2] != b"-":
+                replies.read(int(reply[1:]) + 2)
+        elif reply[:1] not in (b"+", b":"):
             raise SystemExit("A wrong reply: %r" % reply)
 
 

@@ -19,6 +19,7 @@ import servers
 HOME = servers.HOME
 SERVERS = [("redis-server", "redis-server"), ("vedette-server", os.path.join(HOME, "bin", "vedette-server"))]
 IDLE_SECONDS = 30
+FIRST_PONG_SECONDS = 0.25
 
 
 def first_pong_seconds(command, directory):
@@ -82,7 +83,8 @@ def main():
     medians = {name: servers.median(values) for name, values in times.items()}
     demo = servers.median([demo_ready_seconds() for _ in range(3)])
     rows = [
-        report.row("exec to the first PONG", medians["vedette-server"], medians["redis-server"], "s", 0.45, "absolute"),
+        report.row("exec to the first PONG", medians["vedette-server"], medians["redis-server"], "s", FIRST_PONG_SECONDS,
+                   "absolute"),
         report.row("an idle server", idle_percent(servers.vedette), idle_percent(servers.redis), "% of a core", 0.5,
                    "absolute"),
         report.row("demo of seven processes ready", demo, None, "s", 10, "absolute"),
