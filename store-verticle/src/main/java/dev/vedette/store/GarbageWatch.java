@@ -1,79 +1,143 @@
 package dev.vedette.store;
 
+import dev.vedette.store.machine.HeapCompaction;
+import dev.vedette.store.machine.HeapCompaction.Result;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Has the collector mark the heap when it holds much more than the data, however much room the heap has.
+ * Decides when the heap is compacted ({@link HeapCompaction}): under load when it holds much more than the data, and at
+ * rest when there is anything worth giving back.
  *
  * <p>The collector itself goes by how full the heap is; a store that is written over and over would let the heap grow to
- * several times the data first. What the data take is known here ({@code used_memory}), so the rest is garbage.
- *
- * <p>Marking runs beside the event loop: the JVM must have been started with {@code -XX:+ExplicitGCInvokesConcurrent},
- * which the launcher's options say by the system property {@value #CONCURRENT}; without it nothing is done here.
+ * several times the data first. What the data take is known here ({@code used_memory}), and what else is alive is known
+ * from the last compaction, so the rest is garbage.
  *
  * <p>Thread: the event loop.
  */
 final class GarbageWatch {
 
-    /** System property: {@code true} when {@link System#gc} stops the world but for moments. */
-    static final String CONCURRENT = "vedette.concurrent.gc";
+    /** Garbage that is always allowed under load: the young generation, and what the collector needs to work. */
+    private static final long BUSY_BYTES_MIN = 48L << 20;
 
-    /** Garbage that is always allowed: the young generation, and what the collector needs to work. */
-    static final long GARBAGE_BYTES_MIN = 64L << 20;
+    private static final int BUSY_SHARE = 5;
+    private static final long REST_BYTES_MIN = 3L << 20;
+    private static final int REST_SHARE = 16;
 
-    private static final long PAUSE_MILLIS = 1000;
+    /** A server is at rest when it stayed below both limits between two looks, so many times in a row. */
+    private static final int QUIET_LOOKS = 2;
+
+    private static final long QUIET_COMMANDS_MAX = 100;
+    private static final long QUIET_BYTES_MAX = 3L << 19;
+
+    /** What was alive besides the data fades by this share at each look: it may have been a passing peak. */
+    private static final int FADING_SHARE = 32;
 
     private final Executor threads;
-    private final Runnable collector;
-    private final AtomicBoolean collecting = new AtomicBoolean();
-    private long notBeforeMillis;
+    private final Supplier<Result> collector;
+    private final Runnable expander;
+    private volatile boolean collecting;
+    /** What the last compaction left, until the next look takes note of it. */
+    private volatile @Nullable Result result;
+
+    private long runtimeBytes;
+    private long restUsedBytes;
+    private long restCommittedBytes;
+    private long restDataBytes;
+    private long lastUsedBytes;
+    private long lastCommands;
+    private int quietLooks;
+    private boolean collectedAtRest;
+    /** A smaller heap than this is expanded when load comes, once after each compaction. */
+    private long roomyBytes;
 
     /**
      * @param threads runs a task elsewhere than on the event loop
-     * @param collector marks the heap and returns when that is done
+     * @param collector compacts the heap, and returns when that is done
+     * @param expander makes room for the young generation
      */
-    GarbageWatch(Executor threads, Runnable collector) {
+    GarbageWatch(Executor threads, Supplier<Result> collector, Runnable expander) {
+        this.expander = expander;
         this.threads = threads;
         this.collector = collector;
     }
 
     /** One for this process; does nothing where collecting would stop the world. */
     static GarbageWatch ofProcess() {
-        return Boolean.getBoolean(CONCURRENT)
+        return HeapCompaction.CONCURRENT
                 ? new GarbageWatch(
                         task -> Thread.ofPlatform()
                                 .daemon()
                                 .name("vedette-garbage")
                                 .start(task),
-                        System::gc)
-                : new GarbageWatch(task -> {}, () -> {});
+                        HeapCompaction::run,
+                        HeapCompaction::expand)
+                : new GarbageWatch(task -> {}, HeapCompaction::run, HeapCompaction::expand);
     }
 
     /**
-     * Looks whether it is time.
+     * To be called once a second.
      *
-     * @param heapBytes what the heap holds, garbage included
+     * @param usedBytes what the heap holds, garbage included
+     * @param committedBytes the size of the heap
      * @param dataBytes what the data take of it
+     * @param commands how many the server has run so far
      */
-    void look(long heapBytes, long dataBytes, long nowMillis) {
-        if (nowMillis >= notBeforeMillis && heapBytes > dataBytes + dataBytes / 4 + GARBAGE_BYTES_MIN && collect()) {
-            notBeforeMillis = nowMillis + PAUSE_MILLIS;
+    void look(long usedBytes, long committedBytes, long dataBytes, long commands) {
+        boolean busy = Math.abs(commands - lastCommands) > QUIET_COMMANDS_MAX;
+        boolean quiet = !busy && Math.abs(usedBytes - lastUsedBytes) <= QUIET_BYTES_MAX;
+        quietLooks = quiet ? Math.min(QUIET_LOOKS, quietLooks + 1) : 0;
+        lastCommands = commands;
+        lastUsedBytes = usedBytes;
+        runtimeBytes -= runtimeBytes / FADING_SHARE;
+        if (collecting) {
+            return;
+        }
+        Result left = result;
+        if (left != null) {
+            result = null;
+            runtimeBytes = Math.max(0, left.usedBytes() - dataBytes);
+            restUsedBytes = collectedAtRest ? left.usedBytes() : 0;
+            restCommittedBytes = left.committedBytes();
+            roomyBytes = left.usedBytes() + HeapCompaction.YOUNG_BYTES;
+            restDataBytes = Math.max(restDataBytes, dataBytes);
+        } else if (quietLooks == QUIET_LOOKS
+                ? isWorthItAtRest(usedBytes, committedBytes, dataBytes)
+                : usedBytes - dataBytes - runtimeBytes > BUSY_BYTES_MIN + dataBytes / BUSY_SHARE) {
+            begin();
+            collectedAtRest = quietLooks == QUIET_LOOKS;
+            restDataBytes = dataBytes;
+        } else if (busy && committedBytes < roomyBytes) {
+            roomyBytes = 0;
+            threads.execute(expander);
         }
     }
 
-    /** It is time, since much data has become garbage at once; answers false when it is being done already. */
-    boolean collect() {
-        boolean mine = collecting.compareAndSet(false, true);
-        if (mine) {
-            threads.execute(() -> {
-                try {
-                    collector.run();
-                } finally {
-                    collecting.set(false);
-                }
-            });
+    /** Goes by what has changed since the last time, so that a heap which cannot shrink is left alone. */
+    private boolean isWorthItAtRest(long usedBytes, long committedBytes, long dataBytes) {
+        long allowed = REST_BYTES_MIN + dataBytes / REST_SHARE;
+        return usedBytes - restUsedBytes > allowed
+                || committedBytes - restCommittedBytes > allowed
+                || restDataBytes - dataBytes > allowed;
+    }
+
+    /** All data has become garbage at once: compacts now, unless the heap is small or a compaction runs. */
+    void collect() {
+        if (!collecting && lastUsedBytes > BUSY_BYTES_MIN) {
+            begin();
         }
-        return mine;
+    }
+
+    private void begin() {
+        collecting = true;
+        collectedAtRest = false;
+        threads.execute(() -> {
+            try {
+                result = collector.get();
+            } finally {
+                collecting = false;
+            }
+        });
     }
 }

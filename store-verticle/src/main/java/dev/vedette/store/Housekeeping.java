@@ -3,6 +3,7 @@ package dev.vedette.store;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.keyspace.ExpiryMode;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * What a server does by itself, ten times a second and in short slices between commands: removes what has expired, saves
@@ -22,12 +23,16 @@ final class Housekeeping {
 
     private static final long DEFRAGMENT_PAUSE_MILLIS = 5;
 
+    /** Of all servers in this process, those of the warm-up too: they share the heap. */
+    private static final AtomicLong PROCESS_COMMANDS = new AtomicLong();
+
     private final StoreServer server;
     private final ServerState state;
     private final GarbageWatch garbage;
     private boolean expiring;
     private boolean defragmenting;
     private long cycles;
+    private long commandsCounted;
 
     Housekeeping(StoreServer server, GarbageWatch garbage) {
         this.server = server;
@@ -53,14 +58,18 @@ final class Housekeeping {
         if (!defragmenting) {
             defragment();
         }
-        if (++cycles % (1000 / CYCLE_MILLIS) == 0 && !state.keyspace.isSnapshotActive()) {
+        long commands = PROCESS_COMMANDS.addAndGet(state.stats.commandsProcessed - commandsCounted);
+        commandsCounted = state.stats.commandsProcessed;
+        if (++cycles % (1000 / CYCLE_MILLIS) == 0
+                && !state.keyspace.isSnapshotActive()
+                && !state.persistence.isLoading()) {
             Runtime heap = Runtime.getRuntime();
-            long data = state.memory.usedBytes() - state.keyspace.cellBytes();
-            garbage.look(heap.totalMemory() - heap.freeMemory(), data, state.nowMillis());
+            long data = state.memory.usedBytes() - state.keyspace.cellBytes() - state.memory.replicationBytes();
+            garbage.look(heap.totalMemory() - heap.freeMemory(), heap.totalMemory(), data, commands);
         }
     }
 
-    /** Gives memory back that strings have left, in short slices: no more than a tenth of the time. */
+    /** Packs collections and defragments cells, in short slices: no more than a tenth of the time. */
     private void defragment() {
         defragmenting =
                 !server.scripting.isBusy() && state.keyspace.defragment(System.nanoTime() + DEFRAGMENT_SLICE_NANOS);

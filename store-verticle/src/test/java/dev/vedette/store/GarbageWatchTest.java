@@ -2,43 +2,90 @@ package dev.vedette.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.store.machine.HeapCompaction.Result;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.junit.jupiter.api.Test;
 
-/** When the collector is asked to mark. */
+/** When the heap is compacted. Sizes are in megabytes. */
 class GarbageWatchTest {
 
-    private static final long MB = 1L << 20;
-
     private final Deque<Runnable> asked = new ArrayDeque<>();
-    private int collections;
-    private final GarbageWatch watch = new GarbageWatch(asked::add, () -> collections++);
+    private Result result = new Result(0, 0);
+    private long commands;
+    private int expansions;
+    private final GarbageWatch watch = new GarbageWatch(asked::add, () -> result, () -> expansions++);
+
+    private void busy(long used, long data) {
+        commands += 10_000;
+        watch.look(used << 20, used << 20, data << 20, commands);
+    }
+
+    private void rest(long used, long committed, long data) {
+        for (int second = 0; second < 10; second++) {
+            watch.look(used << 20, committed << 20, data << 20, ++commands);
+        }
+    }
+
+    private void finishOne(long used, long committed) {
+        assertEquals(1, asked.size());
+        result = new Result(used << 20, committed << 20);
+        asked.remove().run();
+    }
 
     @Test
-    void leavesAHeapOfDataAlone() {
-        watch.look(1200 * MB, 1000 * MB, 0);
-        watch.look(60 * MB, 0, 0);
+    void leavesABusyHeapOfDataAlone() {
+        for (int i = 0; i < 10; i++) {
+            busy(1150, 1000);
+        }
+        busy(40, 0);
         assertEquals(0, asked.size());
     }
 
     @Test
-    void asksWhenMuchOfTheHeapIsGarbage() {
-        watch.look(1400 * MB, 1000 * MB, 0);
+    void asksAgainOnlyWhenOneIsOverAndASecondHasPassed() {
+        busy(1400, 1000);
+        busy(1400, 1000);
+        finishOne(1010, 1100);
+        busy(1400, 1000);
+        assertEquals(0, asked.size(), "too soon");
+        busy(1400, 1000);
         assertEquals(1, asked.size());
-        asked.remove().run();
-        assertEquals(1, collections);
     }
 
     @Test
-    void asksAgainOnlyWhenOneIsOverAndASecondHasPassed() {
-        watch.look(1400 * MB, 1000 * MB, 0);
-        watch.look(1400 * MB, 1000 * MB, 5000);
-        assertEquals(1, asked.size(), "one is under way");
-        asked.remove().run();
-        watch.look(1400 * MB, 1000 * MB, 999);
-        assertEquals(0, asked.size(), "too soon");
-        watch.look(1400 * MB, 1000 * MB, 1000);
-        assertEquals(1, asked.size());
+    void compactsOnceAtRestEvenIfTheHeapCannotShrink() {
+        rest(40, 4096, 10);
+        finishOne(40, 4096);
+        rest(40, 4096, 10);
+        assertEquals(0, asked.size());
+    }
+
+    @Test
+    void compactsAtRestWhenTheHeapHasGrownOrDataHasGone() {
+        rest(130, 150, 100);
+        finishOne(110, 120);
+        rest(110, 120, 100);
+        assertEquals(0, asked.size());
+        rest(110, 150, 100);
+        finishOne(110, 120);
+        rest(110, 120, 100);
+        assertEquals(0, asked.size());
+        rest(110, 120, 0);
+        finishOne(10, 14);
+        rest(10, 14, 0);
+        assertEquals(0, asked.size());
+    }
+
+    @Test
+    void expandsASmallHeapOnceWhenLoadReturns() {
+        rest(20, 32, 0);
+        finishOne(10, 12);
+        rest(10, 12, 0);
+        assertEquals(0, asked.size());
+        busy(11, 0);
+        busy(11, 0);
+        asked.forEach(Runnable::run);
+        assertEquals(1, expansions);
     }
 }

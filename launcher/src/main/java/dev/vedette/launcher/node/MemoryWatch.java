@@ -22,7 +22,9 @@ public final class MemoryWatch implements Runnable {
     private static final int FREE_SHARE_AFTER_ERROR = 16;
 
     private static final int FREE_SHARE = 64;
-    private static final int RESERVE_BYTES = 1 << 20;
+    /** More than half a region of G1, so that giving it up frees a whole one. */
+    private static final int RESERVE_BYTES = 1 << 19;
+
     private static final int TRIAL_BYTES_MAX = 16 << 20;
     private static final int CAUSES_MAX = 10;
 

@@ -215,7 +215,7 @@ final class InfoReport {
         field("rss_overhead_ratio", ReadableNumbers.fixed(figures.residentRatio(), 2));
         field("rss_overhead_bytes", figures.resident() - figures.held());
         field("mem_fragmentation_ratio", ReadableNumbers.fixed(figures.fragmentationRatio(), 2));
-        field("mem_fragmentation_bytes", figures.gaps());
+        field("mem_fragmentation_bytes", figures.wasted());
         field("mem_not_counted_for_evict", memory.notCountedBytes());
         field("mem_replication_backlog", figures.backlog());
         field("mem_total_replication_buffers", figures.backlog() + figures.replicaBuffers());

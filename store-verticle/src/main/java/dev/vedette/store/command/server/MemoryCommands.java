@@ -12,6 +12,7 @@ import dev.vedette.store.command.Help;
 import dev.vedette.store.command.scripting.Scripting;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.machine.HeapCompaction;
 import dev.vedette.store.session.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class MemoryCommands {
     private void purge(Call call) {
         if (purging.compareAndSet(false, true)) {
             aside.execute(() -> {
-                System.gc();
+                HeapCompaction.run();
                 purging.set(false);
             });
         }
@@ -164,7 +165,7 @@ public final class MemoryCommands {
         fields.number("rss-overhead.ratio", figures.residentRatio());
         fields.integer("rss-overhead.bytes", figures.resident() - figures.held());
         fields.number("fragmentation", figures.fragmentationRatio());
-        fields.integer("fragmentation.bytes", figures.gaps());
+        fields.integer("fragmentation.bytes", figures.wasted());
         fields.close();
     }
 

@@ -10,8 +10,9 @@ import dev.vedette.store.command.ServerState;
  * @param peak the largest value of it
  * @param startup what was used at the start
  * @param resident what the operating system has given to the process
- * @param allocated occupied part of the Java heap, garbage included, and of the cells for strings
+ * @param allocated occupied part of the Java heap, garbage included, and of the cells
  * @param gaps free cells between others. The heap has no gaps that last: the collector closes them
+ * @param garbage what the heap holds beyond data, clients and the runtime
  * @param held size of the Java heap and of the blocks that the cells are in
  * @param tables what databases take beside their entries
  * @param backlog the replication backlog
@@ -26,6 +27,7 @@ record MemoryFigures(
         long resident,
         long allocated,
         long gaps,
+        long garbage,
         long held,
         long tables,
         long backlog,
@@ -33,11 +35,15 @@ record MemoryFigures(
         long retained,
         long clients) {
 
+    /** What the heap may hold without any data: the runtime's own objects and a full young generation. */
+    private static final long RUNTIME_HEAP_BYTES = 40L << 20;
+
     static MemoryFigures of(ServerState server) {
         MemoryUse memory = server.memory;
         long replication = memory.replicationBytes();
         long retained = memory.retainedBytes();
         long backlog = Math.min(replication - retained, server.config.getLong("repl-backlog-size"));
+        long onHeap = memory.usedBytes() - server.keyspace.cellBytes() - replication;
         return new MemoryFigures(
                 memory.usedBytes(),
                 memory.peakBytes(),
@@ -45,6 +51,7 @@ record MemoryFigures(
                 MemoryUse.residentBytes(),
                 MemoryUse.heapUsedBytes() + server.keyspace.cellBytes(),
                 server.keyspace.freeCellBytes(),
+                Math.max(0, MemoryUse.heapUsedBytes() - onHeap - RUNTIME_HEAP_BYTES),
                 MemoryUse.heapCommittedBytes() + server.keyspace.cellBytes() + server.keyspace.freeCellBytes(),
                 server.keyspace.tableBytes(),
                 backlog,
@@ -90,8 +97,13 @@ record MemoryFigures(
         return (double) resident / Math.max(1, held);
     }
 
-    /** By how much gaps make data larger. In Redis the rest of the process counts, too; here that would be the Java runtime. */
+    /** What defragmentation and the collector could give back. */
+    long wasted() {
+        return gaps + garbage;
+    }
+
+    /** The process as it is, over what it would be without waste. The Java runtime counts as used: it is no fragmentation. */
     double fragmentationRatio() {
-        return (double) (used + gaps) / Math.max(1, used);
+        return 1 + (double) wasted() / Math.max(used, resident - wasted());
     }
 }
