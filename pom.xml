@@ -42,6 +42,8 @@
       <!-- Newer than Vert.x asks for: before 4.2.17 io_uring loses a resume() that comes right after a pause(). -->
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-dependencies</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
+      <!-- A later patch release than the BOM's, which does not resolve. -->
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-oauth2</artifactId><version>5.1.6</version></dependency>
       <!-- The version that vertx-hazelcast of this BOM was built for. -->
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.6.0</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.14.0</version><type>pom</type><scope>import</scope></dependency>
