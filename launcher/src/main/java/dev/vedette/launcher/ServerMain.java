@@ -118,6 +118,12 @@ public final class ServerMain {
     }
 
     private void start(ServerConfig config, @Nullable ClusterFile cluster) {
+        boolean hasPort = config.getInt("port") != 0 || config.getInt("tls-port") != 0;
+        if ((!hasPort || config.bindAddresses().isEmpty())
+                && config.getString("unixsocket").isEmpty()) {
+            log.log(Level.WARNING, "Configured to not listen anywhere, exiting.");
+            exit(1);
+        }
         Vertx vertx = NodeVertx.start(1, log);
         ServerNode node = ServerNode.of(vertx, config, log, ProcessEnd::exit);
         node.start().onFailure(cause -> fail(config, cause)).onSuccess(serving -> {

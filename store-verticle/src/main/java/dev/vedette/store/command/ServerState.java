@@ -8,6 +8,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.PersistenceState;
+import io.vertx.core.Future;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -79,6 +80,8 @@ public final class ServerState {
     public final MemoryRoom room;
     /** Hears of each command that failed for want of memory. */
     public Consumer<OutOfMemoryError> outOfMemory = error -> {};
+    /** Completes when the server listens where the last CONFIG SET asked for. */
+    public Future<?> listening = Future.succeededFuture();
     /** Wall-clock milliseconds when the server started. */
     public final long startMillis;
     /** 40 hexadecimal characters that name this run (INFO run_id). */

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where clients come in: the listening sockets that {@code bind}, {@code port}, {@code tls-port} and {@code unixsocket} ask
@@ -82,8 +83,8 @@ public final class ClientServer {
 
     /** Begins to listen; fails when no address, or one that is not optional, can be bound. */
     public Future<Void> listen() {
-        server.config.onChange(changed -> plain.move(), "port", "bind");
-        server.config.onChange(changed -> encrypted.move(), "tls-port", "bind");
+        server.config.onChange(changed -> move(plain), "port", "bind");
+        server.config.onChange(changed -> move(encrypted), "tls-port", "bind");
         server.appendOnly.progress.onMove(clients::diskMoved);
         return plain.listen()
                 .compose(bound -> encrypted.listen())
@@ -95,6 +96,12 @@ public final class ClientServer {
                     }
                     return Future.succeededFuture();
                 });
+    }
+
+    private @Nullable String move(ListeningPort port) {
+        String refusal = port.move();
+        server.listening = Future.join(plain.moved(), encrypted.moved());
+        return refusal;
     }
 
     private static Future<NetServer> open(

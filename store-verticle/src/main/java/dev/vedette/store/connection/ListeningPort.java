@@ -33,10 +33,12 @@ final class ListeningPort {
     private final Function<SocketAddress, Future<NetServer>> opener;
     private final Set<Integer> left;
     private final List<NetServer> open = new ArrayList<>();
-    /** Where {@link #open} are. */
+    /** Where {@link #open} are, or will be after the moves under way. */
     private int port;
 
     private List<String> boundTo = List.of();
+    /** The last move; the next one begins when it is over. */
+    private Future<?> moved = Future.succeededFuture();
 
     /**
      * @param directive port or tls-port
@@ -62,13 +64,16 @@ final class ListeningPort {
     Future<Void> listen() {
         port = config.getInt(directive);
         boundTo = config.bindAddresses();
-        if (port == 0) {
+        return listen(port, boundTo);
+    }
+
+    private Future<Void> listen(int asked, List<String> addresses) {
+        if (asked == 0 || addresses.isEmpty()) {
             return Future.succeededFuture();
         }
-        int asked = port;
         List<NetServer> opened = new ArrayList<>();
         Future<Void> all = Future.succeededFuture();
-        for (Bind bind : Bind.of(boundTo)) {
+        for (Bind bind : Bind.of(addresses)) {
             all = all.compose(before -> open(SocketAddress.inetSocketAddress(asked, bind.host()), TRIES)
                     .<Void>map(listening -> {
                         opened.add(listening);
@@ -124,31 +129,52 @@ final class ListeningPort {
         if (samePort && (wanted == 0 || config.bindAddresses().equals(boundTo))) {
             return null; // back to what is still so, since another directive could not be applied
         }
-        if (!samePort && wanted != 0 && !left.contains(wanted) && !isFree(wanted)) {
+        List<String> addresses = config.bindAddresses();
+        if (wanted != 0 && !canBind(addresses, 0)) {
+            return "Failed to bind to specified addresses.";
+        }
+        if (!samePort && wanted != 0 && !left.contains(wanted) && !canBind(addresses, wanted)) {
             return "Unable to listen on this port. Check server logs.";
         }
-        leave();
-        listen().onFailure(failure -> log.log(Level.WARNING, "Unable to listen on this port: " + failure.getMessage()));
+        left.add(port);
+        port = wanted;
+        boundTo = addresses;
+        moved = moved.transform(before -> leave())
+                .compose(closed -> listen(wanted, addresses))
+                .onFailure(failure -> log.log(Level.WARNING, "Unable to listen on this port: " + failure.getMessage()));
         return null;
     }
 
-    private static boolean isFree(int port) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(port));
-            return true;
-        } catch (IOException taken) {
-            return false;
-        }
+    /** Completes when it listens where the last {@link #move} asked for. */
+    Future<?> moved() {
+        return moved;
     }
 
-    /** Listens no more, while its clients go on. */
-    private void leave() {
-        if (port != 0) {
-            left.add(port);
+    /** With port 0 this tells whether the addresses are this host's. */
+    private boolean canBind(List<String> addresses, int at) {
+        boolean any = addresses.isEmpty();
+        for (Bind bind : Bind.of(addresses)) {
+            try (ServerSocket probe = new ServerSocket()) {
+                probe.setReuseAddress(true);
+                probe.bind(new InetSocketAddress(bind.host(), at));
+                any = true;
+            } catch (IOException failure) {
+                if (!bind.optional() || isTaken(failure)) {
+                    log.log(
+                            Level.WARNING,
+                            "Could not create server TCP listening socket " + bind.shown() + ": " + reason(failure));
+                    return false;
+                }
+            }
         }
+        return any;
+    }
+
+    /** Listens no more, while its clients go on. Vert.x tells only when the last of them has left, hence the timer. */
+    private Future<Void> leave() {
         open.forEach(listening -> listening.shutdown(Integer.MAX_VALUE, TimeUnit.SECONDS));
         open.clear();
+        return vertx.timer(TRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Listens no more, and hangs up. */
@@ -175,7 +201,7 @@ final class ListeningPort {
                     binds.add(new Bind(bare, bare, optional));
                 }
             }
-            return binds.isEmpty() ? List.of(new Bind("*", "0.0.0.0", false)) : withoutDoubles(binds);
+            return withoutDoubles(binds);
         }
 
         /** One socket for both families serves {@code * ::*} where the system's IPv6 sockets take IPv4, too. */

@@ -9,12 +9,15 @@ import static dev.vedette.store.command.CommandFlag.STALE;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.command.acl.Users;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.Directive;
 import dev.vedette.store.config.Directives;
 import dev.vedette.store.session.Args;
+import dev.vedette.store.session.EndlessWait;
+import dev.vedette.store.session.Session;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -121,11 +124,33 @@ public final class ConfigCommands {
         }
         String refusal =
                 call.server.config.set(words(call), call.session().isLocal(), call.server.persistence.isLoading());
-        if (refusal == null) {
+        if (refusal != null) {
+            call.fail(refusal);
+        } else if (call.server.listening.isComplete() || !call.mayBlock()) {
             call.out().ok();
         } else {
-            call.fail(refusal);
+            answerWhenListening(call);
         }
+    }
+
+    /** A client that has moved the server connects to the new address as soon as it has the reply. */
+    private static void answerWhenListening(Call call) {
+        Session session = call.session();
+        Dispatcher dispatcher = call.dispatcher();
+        Session.Wait waiting = new EndlessWait();
+        call.waitFor(waiting);
+        call.server.listening.onComplete(moved -> {
+            if (session.waiting != waiting) {
+                return;
+            }
+            if (moved.succeeded()) {
+                session.replies().ok();
+                dispatcher.endWait(session);
+            } else {
+                dispatcher.endWait(
+                        session, "ERR CONFIG SET failed - " + moved.cause().getMessage());
+            }
+        });
     }
 
     private static void resetStat(Call call) {
