@@ -241,6 +241,17 @@ class AppendOnlyIT {
         }
     }
 
+    @Test
+    void whatAScriptWritesForTheFileAloneIsThere() throws Exception {
+        try (Servers servers = new Servers(folder);
+                Talk talk = servers.start(Maker.VEDETTE, "appendonly yes").talk()) {
+            talk.text("EVAL", "redis.set_repl(redis.REPL_AOF) return redis.call('set', 'k', 'v')", "0");
+            talk.text("REPLICAOF", "127.0.0.1", "0");
+            talk.text("DEBUG", "LOADAOF");
+            assertEquals("v", talk.text("GET", "k"));
+        }
+    }
+
     /** The offsets of its writes were higher than those of the new history will be for long. */
     @ParameterizedTest
     @ValueSource(strings = {"always", "no"})

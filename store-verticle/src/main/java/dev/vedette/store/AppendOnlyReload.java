@@ -8,6 +8,7 @@ import dev.vedette.store.session.EndlessWait;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.Workplace;
+import dev.vedette.wire.bus.ToStore.LinkState;
 import java.lang.System.Logger.Level;
 
 /**
@@ -36,15 +37,19 @@ final class AppendOnlyReload {
     }
 
     void run(Call call) {
-        if (!call.mayBlock() || server.replication.isReplica()) {
-            call.fail("ERR DEBUG LOADAOF is not possible within a transaction or on a replica");
+        LinkState link = server.replication.link;
+        boolean linked = server.replication.isReplica() && link != LinkState.CONNECT && link != LinkState.CONNECTING;
+        if (!call.mayBlock() || linked) {
+            call.fail("ERR DEBUG LOADAOF is not possible within a transaction or while connected to a master");
             return;
         }
         Session session = call.session();
         Session.Wait waiting = new EndlessWait();
         call.waitFor(waiting);
+        server.appendOnly.reloading = true;
         appendOnly.flush(() -> new AppendOnlyLoad(server, dispatcher, loader, workplace, outcome -> {
                     boolean loaded = !(outcome instanceof AppendOnlyLoad.Outcome.Failed);
+                    server.appendOnly.reloading = false;
                     server.persistence.dirty = 0;
                     if (loaded) {
                         server.log.log(Level.WARNING, "Append Only File loaded by DEBUG LOADAOF");

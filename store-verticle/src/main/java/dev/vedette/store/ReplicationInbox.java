@@ -57,6 +57,8 @@ final class ReplicationInbox {
             }
             case ToStore.ApplyMark mark -> reply(message, "");
             case ToStore.OpenFeed open -> reply(message, new Feed(open.term()));
+            case ToStore.StopApplying stop
+            when server.appendOnly.reloading -> message.fail(1, "the append-only file is being loaded");
             case ToStore.StopApplying stop ->
                 reply(message, isPresent(stop.term()) ? master.stop() : outbox.identity());
             case ToStore.OpenStream open -> reply(message, roles.open(open.freshReplid()));

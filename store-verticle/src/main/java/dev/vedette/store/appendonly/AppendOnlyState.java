@@ -13,6 +13,8 @@ public final class AppendOnlyState {
 
     /** Whether changes are written, if only behind a first base that is not complete yet. */
     public boolean enabled;
+    /** DEBUG LOADAOF is under way: no master's stream may begin. */
+    public boolean reloading;
 
     public boolean rewriteInProgress;
     public boolean rewriteScheduled;

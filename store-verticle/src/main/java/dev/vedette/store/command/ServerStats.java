@@ -40,8 +40,6 @@ public final class ServerStats {
     public long evictionExceededMillis;
     /** Wall-clock milliseconds since when more than maxmemory is in use; 0 when it is not. */
     private long evictionExceededSince;
-    /** Snapshots that were written by walking the data, as Redis counts forks. */
-    public long snapshots;
     /** Payloads of RESTORE that were checked in depth. */
     public long dumpPayloadSanitizations;
     /** The largest used_memory seen; CONFIG RESETSTAT leaves it. */
@@ -114,7 +112,6 @@ public final class ServerStats {
         expireCycleNanos = 0;
         evictionExceededMillis = 0;
         evictionExceededSince = 0;
-        snapshots = 0;
         dumpPayloadSanitizations = 0;
         errors.clear();
         commandRate.reset();

@@ -186,7 +186,8 @@ final class RedisLibrary {
         if ((targets & ~(REPL_AOF | REPL_REPLICA)) != 0) {
             throw error(thread, "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
         }
-        run.propagates = (targets & REPL_REPLICA) != 0;
+        // Replicas and the append-only file read one stream; where there are both, the replicas decide.
+        run.propagates = (targets & (scripting.isReplicated() ? REPL_REPLICA : REPL_AOF)) != 0;
         return 0;
     }
 

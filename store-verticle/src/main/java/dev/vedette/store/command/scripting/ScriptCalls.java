@@ -67,6 +67,7 @@ final class ScriptCalls {
             throw new IllegalStateException("nobody refused what is not there");
         }
         run.wrote |= command.has(CommandFlag.WRITE);
+        server.keyspace.setNowMillis(run.clockMillis); // a command before may have read the clock
         dispatcher.executeForScript(session, command, args);
         if (run.caller.tracking != null && command.has(CommandFlag.READONLY)) {
             server.tracking.hasRead(run.caller, run.command, run.args);

@@ -232,6 +232,10 @@ public final class Scripting implements Scripts {
         return present;
     }
 
+    boolean isReplicated() {
+        return server.replication.streamKept;
+    }
+
     System.Logger log() {
         return server.log;
     }

@@ -157,6 +157,7 @@ public final class ConfigCommands {
         call.server.stats.reset();
         call.server.replication.resetCounts();
         call.server.persistence.saves = 0;
+        call.server.appendOnly.rewrites = 0;
         for (Command command : call.server.commands.allRunnable()) {
             command.stats.reset();
         }

@@ -365,7 +365,7 @@ final class InfoReport {
         field("pubsub_patterns", server.pubSub.all(PubSub.Kind.PATTERN).size());
         field("pubsubshard_channels", server.pubSub.all(PubSub.Kind.SHARD).size());
         zeros("latest_fork_usec");
-        field("total_forks", stats.snapshots);
+        field("total_forks", server.persistence.saves + server.appendOnly.rewrites); // threads do their work
         field("migrate_cached_sockets", server.otherServers.kept());
         zeros(
                 "slave_expires_tracked_keys",
