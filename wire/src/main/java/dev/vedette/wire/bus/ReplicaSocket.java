@@ -9,6 +9,7 @@ import io.netty.channel.unix.UnixChannel;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
+import java.nio.channels.NotYetConnectedException;
 
 /**
  * How both a store and its replication verticle end a socket that they share: a replica's ({@link
@@ -61,6 +62,8 @@ public final class ReplicaSocket {
             if (channel instanceof UnixChannel unix) {
                 try {
                     new Socket(unix.fd().intValue()).shutdown();
+                } catch (NotYetConnectedException reset) {
+                    // Netty's name for ENOTCONN: the peer has reset the connection, which is still to be closed.
                 } catch (IOException gone) {
                     // The peer was faster; the channel is closed next.
                 }
