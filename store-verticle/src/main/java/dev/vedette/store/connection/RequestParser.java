@@ -342,6 +342,15 @@ final class RequestParser {
             lineEnd = from + 3;
             return true;
         }
+        if (end - from >= 4 && in[from + 2] == '\r') {
+            int tens = in[from] - '0';
+            int ones = in[from + 1] - '0';
+            if (tens >= 1 && tens <= 9 && ones >= 0 && ones <= 9) {
+                number = tens * 10L + ones;
+                lineEnd = from + 4;
+                return true;
+            }
+        }
         int at = from;
         while (at < end && in[at] != '\r') {
             at++;
