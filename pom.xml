@@ -33,6 +33,8 @@
     <archunit.version>1.5.0</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <!-- Above 0: the servers of integration tests have that many io-threads, and use them whatever the load. -->
+    <vedette.io.threads>0</vedette.io.threads>
     <!-- What a JVM that runs our classes needs on JDK 25, so that standard error stays empty; bin/ uses the same list. -->
     <jvm.flags>-XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-modules=java.se --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</jvm.flags>
   </properties>
@@ -105,6 +107,7 @@
           <configuration>
             <argLine>${jvm.flags} -Xmx2g -XX:+EnableDynamicAgentLoading</argLine>
             <includes><include>**/*IT.java</include></includes>
+            <environmentVariables><VEDETTE_FORCE_IO_THREADS>${vedette.io.threads}</VEDETTE_FORCE_IO_THREADS></environmentVariables>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>

@@ -321,7 +321,7 @@ public final class StoreVerticle extends VerticleBase {
         }
         Future<Void> stopped = serving.stopListening();
         serving.hangUp();
-        return Future.join(stopped, listening.unregister())
+        return Future.join(stopped, serving.stopIoThreads(), listening.unregister())
                 .onComplete(done -> server().scripting.close());
     }
 
@@ -376,7 +376,9 @@ public final class StoreVerticle extends VerticleBase {
     }
 
     private void ended(ServerState state, long deadlineMillis) {
-        if (!state.replication.replicas().isEmpty() && state.tick() < deadlineMillis) {
+        boolean sending = !state.replication.replicas().isEmpty()
+                || Objects.requireNonNull(clients, "not started").isUsingIoThreads();
+        if (sending && state.tick() < deadlineMillis) {
             state.clock.after(CLOSING_LOOK_MILLIS, () -> ended(state, deadlineMillis));
             return;
         }

@@ -21,8 +21,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A master that is killed while many clients write: a write is with the replicas' sockets before its client is told. */
 class KilledMasterIT {
@@ -40,10 +41,11 @@ class KilledMasterIT {
         void go(Node master, String name) throws IOException;
     }
 
-    @RepeatedTest(3)
-    void takesNoAcknowledgedWriteWithIt() throws Exception {
+    @ParameterizedTest(name = "io-threads {0}")
+    @ValueSource(ints = {1, 1, 4, 4})
+    void takesNoAcknowledgedWriteWithIt(int ioThreads) throws Exception {
         try (Servers servers = new Servers(folder)) {
-            Node replica = killUnderLoad(servers, List.of(this::write));
+            Node replica = killUnderLoad(servers, ioThreads, List.of(this::write));
             Set<String> missing = new TreeSet<>(acknowledged);
             missing.removeAll(elements(replica, "SMEMBERS", "written"));
             assertEquals(Set.of(), missing, "of " + acknowledged.size());
@@ -51,10 +53,11 @@ class KilledMasterIT {
     }
 
     /** What a waiting client was given is not there any more for another one. */
-    @RepeatedTest(3)
-    void leavesNoElementThatItHasGivenAway() throws Exception {
+    @ParameterizedTest(name = "io-threads {0}")
+    @ValueSource(ints = {1, 1, 4, 4})
+    void leavesNoElementThatItHasGivenAway(int ioThreads) throws Exception {
         try (Servers servers = new Servers(folder)) {
-            Node replica = killUnderLoad(servers, List.of(KilledMasterIT::push, this::pop));
+            Node replica = killUnderLoad(servers, ioThreads, List.of(KilledMasterIT::push, this::pop));
             Set<String> left = new TreeSet<>(elements(replica, "LRANGE", "queue", "0", "-1"));
             left.retainAll(acknowledged);
             assertEquals(Set.of(), left, "of " + acknowledged.size());
@@ -62,8 +65,8 @@ class KilledMasterIT {
     }
 
     /** Kills a master whose clients do these things in turn; answers its replica, when that has taken in all that came. */
-    private Node killUnderLoad(Servers servers, List<Client> kinds) throws Exception {
-        Node master = servers.start(Maker.VEDETTE);
+    private Node killUnderLoad(Servers servers, int ioThreads, List<Client> kinds) throws Exception {
+        Node master = servers.start(Maker.VEDETTE, "io-threads " + ioThreads, "events-per-io-thread 0");
         Node replica = servers.start(Maker.VEDETTE);
         replica.follow(master);
         replica.awaitSynced(master);

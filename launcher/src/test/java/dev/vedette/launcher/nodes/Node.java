@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ public final class Node implements AutoCloseable {
     private final Kind kind;
     private final Path home;
     private final int port;
+    private final Map<String, String> environment = new HashMap<>();
     private @Nullable Process process;
 
     /** A node that is not configured and does not run yet. */
@@ -62,6 +65,11 @@ public final class Node implements AutoCloseable {
         Files.write(file("node.conf"), all);
     }
 
+    /** Sets an environment variable for the starts to come. */
+    public void setVariable(String name, String value) {
+        environment.put(name, value);
+    }
+
     /** Starts the process; it may not answer yet. */
     public void start(String... arguments) throws IOException {
         if (process != null && process.isAlive()) {
@@ -75,6 +83,7 @@ public final class Node implements AutoCloseable {
                 .redirectOutput(Redirect.appendTo(file("log").toFile()))
                 .redirectError(Redirect.appendTo(file("stderr").toFile()));
         builder.environment().remove("VEDETTE_JAVA_OPTS");
+        builder.environment().putAll(environment);
         process = builder.start();
     }
 

@@ -26,7 +26,12 @@ public final class Talk implements AutoCloseable {
     private final byte[] chunk = new byte[64 * 1024];
 
     public Talk(int port) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        this(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    /** Over a socket that is connected already, an encrypted one for example. */
+    public Talk(Socket connected) throws IOException {
+        socket = connected;
         socket.setSoTimeout(ANSWER_MILLIS_MAX);
         socket.setTcpNoDelay(true);
     }
@@ -117,6 +122,11 @@ public final class Talk implements AutoCloseable {
         return List.of(words).stream()
                 .map(word -> word.getBytes(StandardCharsets.UTF_8))
                 .toArray(byte[][]::new);
+    }
+
+    /** Sends no more, and goes on listening. */
+    public void endOutput() throws IOException {
+        socket.shutdownOutput();
     }
 
     /** Ends the connection by a reset: what the other side has not read yet is followed by an error, not by an end. */

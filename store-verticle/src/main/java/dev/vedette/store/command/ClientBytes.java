@@ -28,7 +28,7 @@ public final class ClientBytes {
     public static long of(Session session) {
         return FIXED_BYTES
                 + session.replies().heldBytes()
-                + session.connection().pendingOutputBytes()
+                + session.connection().heldOutputBytes()
                 + session.connection().heldInputBytes()
                 + session.queuedBytes
                 + session.watchedBytes

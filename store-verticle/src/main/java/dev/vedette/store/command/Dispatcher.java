@@ -131,12 +131,18 @@ public final class Dispatcher {
      *     dev.vedette.store.session.Connection#resume}
      */
     public boolean dispatch(Session session, Args args, byte @Nullable [] encoded, int from, int length) {
+        return dispatch(session, server.commands.find(args), args, encoded, from, length);
+    }
+
+    /** The same, for a caller that has the result of {@link CommandTable#find} already. */
+    public boolean dispatch(
+            Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
         if (!session.skipNextReply) {
-            return checkAndRun(session, args, encoded, from, length);
+            return checkAndRun(session, found, args, encoded, from, length);
         }
         session.skipNextReply = false;
         session.replies().setMuted(true);
-        boolean done = checkAndRun(session, args, encoded, from, length);
+        boolean done = checkAndRun(session, found, args, encoded, from, length);
         if (session.waiting == null) {
             session.replies().setMuted(session.replyOff);
         }
@@ -144,8 +150,9 @@ public final class Dispatcher {
         return done;
     }
 
-    private boolean checkAndRun(Session session, Args args, byte @Nullable [] encoded, int from, int length) {
-        Command command = server.commands.find(args);
+    private boolean checkAndRun(
+            Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
+        Command command = found;
         if (command != null && !command.subcommands().isEmpty() && args.count() > 1) {
             Command sub = command.subcommand(args.text(1));
             if (sub != null) {

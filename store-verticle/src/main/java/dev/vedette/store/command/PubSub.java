@@ -21,6 +21,11 @@ public final class PubSub {
     /** What a subscription takes beside the channel's name: entries in tables, the set of subscribers. */
     private static final int SUBSCRIPTION_BYTES = 250;
 
+    /** From so many receivers on, I/O loops get a message once instead of a copy for each. */
+    private static final int SHARED_RECEIVERS_MIN = 8;
+    /** Longer messages are not copied in any case: replies borrow them. */
+    private static final int SHARED_BYTES_MAX = 256 * 1024;
+
     private final Map<ByteKey, Set<Session>> channels = new LinkedHashMap<>();
     private final Map<ByteKey, Set<Session>> patterns = new LinkedHashMap<>();
     private final Map<ByteKey, Set<Session>> shardChannels = new LinkedHashMap<>();
@@ -154,8 +159,13 @@ public final class PubSub {
         for (byte[] part : parts) {
             encoded.bulk(part);
         }
+        byte[] shared = receivers.size() >= SHARED_RECEIVERS_MIN && encoded.length() <= SHARED_BYTES_MAX
+                ? encoded.toBytes()
+                : null;
         for (Session session : receivers) {
-            session.replies().message(encoded.buffer(), 0, encoded.length());
+            if (shared == null || !session.connection().share(shared)) {
+                session.replies().message(encoded.buffer(), 0, encoded.length());
+            }
             session.push();
         }
         return receivers.size();

@@ -22,6 +22,9 @@ public final class ServerStats {
     public long keyspaceMisses;
     public long unexpectedErrorReplies;
     public long totalErrorReplies;
+    public boolean ioThreadsActive;
+    public long ioThreadedReads;
+    public long ioThreadedWrites;
     public long totalReadsProcessed;
     public long totalWritesProcessed;
     public long expiredTimeCapReached;
@@ -102,6 +105,8 @@ public final class ServerStats {
         keyspaceMisses = 0;
         unexpectedErrorReplies = 0;
         totalErrorReplies = 0;
+        ioThreadedReads = 0;
+        ioThreadedWrites = 0;
         totalReadsProcessed = 0;
         totalWritesProcessed = 0;
         expiredTimeCapReached = 0;

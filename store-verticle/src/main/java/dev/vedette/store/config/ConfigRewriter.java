@@ -138,8 +138,10 @@ public final class ConfigRewriter {
     private void rewriteDirective(Directive directive, ServerConfig config) {
         List<RewriteLine> wanted =
                 directive.syntax().rewrite(directive.name(), config.valueOf(directive), directive.defaultValue());
+        // Left out, io-threads follows the number of processors: an explicit 1 has to be kept.
+        boolean kept = directive.name().equals("io-threads") && config.isGiven("io-threads");
         for (RewriteLine line : wanted) {
-            put(directive.name(), line);
+            put(directive.name(), kept ? new RewriteLine(line.text(), true) : line);
         }
         processed.add(directive.name());
     }

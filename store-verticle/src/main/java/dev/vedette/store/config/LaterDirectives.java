@@ -60,7 +60,7 @@ final class LaterDirectives {
             yesNo("extended-redis-compatibility", false, HIDDEN, IDLE),
             yesNo("enable-debug-assert", false, HIDDEN, IDLE, IMMUTABLE),
             text("debug-context", "", HIDDEN, IDLE),
-            integer("events-per-io-thread", 2, 0, INT_MAX, HIDDEN, IDLE),
+            integer("events-per-io-thread", 2, 0, INT_MAX, HIDDEN),
             integer("prefetch-batch-max-size", 16, 0, 128, HIDDEN, IDLE),
             integer("active-defrag-cycle-us", 500, 0, 100_000, HIDDEN, IDLE),
             integer("commandlog-request-larger-than", MIB, -1, LONG_MAX, HIDDEN, IDLE),

@@ -31,7 +31,6 @@ public final class MissingFeatures {
 
     /** What happens instead, and what to do, where a directive has another value than its default. */
     private static final Map<String, String> INSTEAD = inOrder(
-            "io-threads", "one thread serves all clients: to use more processors, run more servers",
             "server_cpulist", NO_AFFINITY,
             "bio_cpulist", NO_AFFINITY,
             "bgsave_cpulist", NO_AFFINITY,

@@ -46,6 +46,7 @@ public final class ServerConfig {
     private final List<ConfigLine> moduleLines = new ArrayList<>();
     private final List<ConfigLine> sentinelLines = new ArrayList<>();
     private final Set<Directive> included = new HashSet<>();
+    private final Set<Directive> given = new HashSet<>();
     private final Path workingDirectory;
     private @Nullable Path file;
     private boolean sentinel;
@@ -179,6 +180,11 @@ public final class ServerConfig {
             percentiles.add((Double) percentile);
         }
         return percentiles;
+    }
+
+    /** Whether the configuration or the command line names that directive, even if with its default value. */
+    public boolean isGiven(String name) {
+        return given.contains(directive(name));
     }
 
     /** Whether a file that the configuration file includes says something of that directive. */
@@ -405,6 +411,7 @@ public final class ServerConfig {
             return refused.reason();
         }
         Object value = ((ParsedValue.Accepted) read).value();
+        given.add(directive);
         values.put(directive, directive.name().equals("save") ? savePointsAfter(words, current, value) : value);
         return null;
     }

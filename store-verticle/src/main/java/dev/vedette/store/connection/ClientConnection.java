@@ -1,19 +1,21 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.config.OutputLimit;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.wire.bus.ReplicaSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandler;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Bytes are parsed where they were read; only what is left over (an incomplete command, or commands behind one that
  * waits) is kept, in an array of the connection's own. Replies of one read leave in one write and one flush. A large
  * reply is given to the kernel in pieces, as fast as it takes them.
+ *
+ * <p>Lives on the store's event loop even while its socket is on an I/O loop: then events come from a {@link LoopLink} instead of
+ * the pipeline, and writes take another {@link SocketPath}.
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter implements Connection, Replies.Outlet {
 
@@ -55,6 +60,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     private @Nullable Session session;
     private @Nullable ChannelHandlerContext context;
 
+    private final IoPolicy.Activity activity = new IoPolicy.Activity();
+    private SocketPath path = new HeldPath();
+    /** It has asked to be synced: its socket belongs on the store's loop. */
+    private boolean pinned;
+    /** Unsent bytes for which the running SYNC is to be refused, even if the I/O loop sends them this moment. */
+    private long unsentAtSync;
+    /** Shared messages were written since the last flush. */
+    private boolean sharedMessages;
+
     private byte[] input = NONE;
     private int inputLength;
     /** What has come in the midst of a command, while the event loop had a turn there. */
@@ -75,6 +89,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     private boolean resuming;
     private boolean handedOver;
     private boolean closed;
+    /** The peer has ended its output behind commands that are about to run. */
+    private boolean endsAfterInput;
+    /** Vert.x has been told that the socket is closed. */
+    private boolean inactive;
+
     private boolean readingStopped;
     /** It has left too much unread, and is closed when the command under way has ended. */
     private boolean overLimit;
@@ -85,7 +104,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     /** Something was given to the channel that has not been flushed. */
     private boolean wrote;
 
-    private long overSoftLimitSinceMillis;
+    private final OutputLimitWatch outputLimit;
 
     private final ArrayDeque<ByteBuf> pieces = new ArrayDeque<>(2);
     private long piecesBytes;
@@ -97,6 +116,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
         this.socket = socket;
         this.remote = remote;
         this.local = local;
+        this.outputLimit = new OutputLimitWatch(clients.server());
         this.limits = new Limits(clients);
         this.parser = new RequestParser(limits);
     }
@@ -147,6 +167,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
+        path = new DirectPath(socket, ctx);
     }
 
     @Override
@@ -170,6 +191,35 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
 
     private void received(ByteBuf bytes) {
         int length = bytes.readableBytes();
+        if (!admits(length)) {
+            return;
+        }
+        if (inputLength == 0 && !isHeldUp()) {
+            byte[] scratch = clients.scratch(length);
+            bytes.readBytes(scratch, 0, length);
+            run(scratch, 0, length, null);
+        } else {
+            append(bytes);
+        }
+    }
+
+    /** An I/O loop has read that. */
+    void received(ParsedRead read) {
+        int length = read.end() - read.from();
+        if (closed || session().closing || !admits(length)) {
+            return;
+        }
+        clients.server().stats.ioThreadedReads++;
+        if (inputLength == 0 && !isHeldUp()) {
+            run(read.array(), read.from(), read.end(), read);
+        } else {
+            append(Unpooled.wrappedBuffer(read.array(), read.from(), length));
+        }
+        flushWithChanges();
+    }
+
+    /** Counts a read; closes the client if that exceeds client-query-buffer-limit. */
+    private boolean admits(int length) {
         clients.server().stats.netInputBytes += length;
         clients.server().stats.totalReadsProcessed++;
         long total = (long) inputLength + meanwhile.length + length;
@@ -180,25 +230,26 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
                     "Closing client that reached max query buffer length: id="
                             + session().id() + " addr=" + remote);
             closeNow();
-            return;
+            return false;
         }
+        return true;
+    }
+
+    /** Puts bytes behind those that have not run yet. */
+    private void append(ByteBuf bytes) {
+        int length = bytes.readableBytes();
         if (running) {
             int held = meanwhile.length;
             meanwhile = Arrays.copyOf(meanwhile, held + length);
             bytes.readBytes(meanwhile, held, length);
             return;
         }
-        if (inputLength == 0 && !isHeldUp()) {
-            byte[] scratch = clients.scratch(length);
-            bytes.readBytes(scratch, 0, length);
-            run(scratch, 0, length);
-            return;
-        }
+        int total = inputLength + length;
         if (input.length < total) {
             input = Arrays.copyOf(input, (int) Math.max(total, Math.min(Integer.MAX_VALUE - 16, input.length * 2L)));
         }
         bytes.readBytes(input, inputLength, length);
-        inputLength = (int) total;
+        inputLength = total;
         runInput();
     }
 
@@ -208,7 +259,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
             int length = inputLength;
             input = NONE;
             inputLength = 0;
-            run(held, 0, length);
+            run(held, 0, length, null);
         }
     }
 
@@ -217,7 +268,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     }
 
     /** Runs the commands in those bytes; keeps what is left. */
-    private void run(byte[] bytes, int from, int end) {
+    private void run(byte[] bytes, int from, int end, @Nullable ParsedRead read) {
         Session client = session();
         clients.server().tick();
         client.lastInteractionMillis = clients.server().nowMillis();
@@ -236,7 +287,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
                     && !client.closing
                     && !client.isBlocked()
                     && !readingStopped
-                    && step(client, ahead)) {
+                    && step(client, ahead, read)) {
                 if (client.replies().length() > GATHERED_BYTES
                         || !client.replies().lent().isEmpty()) {
                     send(client);
@@ -246,6 +297,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
             running = false;
             batch = NONE;
             clients.dispatcher().endRun();
+            ahead.clear(read == null ? clients.scratch(0) : bytes);
             clients.giveBack(ahead);
             // A transport may read from many connections before it says of the first that the read is complete.
             send(client);
@@ -258,9 +310,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     }
 
     /** Runs the next command; false when there is none that could run now. */
-    private boolean step(Session client, Lookahead ahead) {
+    private boolean step(Session client, Lookahead ahead, @Nullable ParsedRead read) {
         if (!ahead.next()) {
-            RequestParser.Found found = ahead.fill(parser, batch, batchAt, batchEnd);
+            RequestParser.Found found = read != null && canUse(read)
+                    ? ahead.fill(read, batchAt)
+                    : ahead.fill(parser, batch, batchAt, batchEnd);
             if (found != RequestParser.Found.COMMAND) {
                 batchAt = parser.next();
                 return noCommand(client, found);
@@ -270,8 +324,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
         }
         int start = ahead.start();
         batchAt = ahead.end();
-        boolean done = clients.dispatcher()
-                .dispatch(client, ahead.args(), ahead.isCanonical() ? batch : null, start, batchAt - start);
+        Command command = ahead.command(clients.server().commands);
+        boolean done = !waitsForSocket(command)
+                && clients.dispatcher()
+                        .dispatch(
+                                client,
+                                command,
+                                ahead.args(),
+                                ahead.isCanonical() ? batch : null,
+                                start,
+                                batchAt - start);
+        unsentAtSync = 0;
         if (!done) {
             pause(start, ahead);
             if (movingToTask) {
@@ -280,6 +343,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
             }
         }
         return done;
+    }
+
+    /** Whether the I/O loop has parsed the next command as this connection's parser would. */
+    private boolean canUse(ParsedRead read) {
+        if (parser.holdsPart() || limits.isStranger()) {
+            read.skipCommands();
+        }
+        return read.hasCommand();
     }
 
     private boolean noCommand(Session client, RequestParser.Found found) {
@@ -372,6 +443,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
         if (!closed && !handedOver) {
             flushWithChanges();
         }
+        if (endsAfterInput) {
+            endsAfterInput = false;
+            inputEnded();
+        }
     }
 
     @Override
@@ -418,9 +493,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     /** What its replies tell of is on the disk. */
     void diskHasIt() {
         behindDisk = false;
-        ChannelHandlerContext to = context;
-        if (to != null && !closed && !handedOver) {
-            writePieces(to);
+        if (!closed && !handedOver) {
+            writePieces();
             flush();
             if (inputLength > 0) {
                 runLater();
@@ -431,14 +505,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     private void flushNow() {
         Session client = session();
         send(client);
-        ChannelHandlerContext to = context;
-        if (wrote && to != null && !closed) {
+        if (sharedMessages && !closed) {
+            sharedMessages = false;
+            countWrite(0);
+            enforceOutputLimits(client);
+        }
+        if (wrote && !closed) {
             wrote = false;
-            to.flush();
+            path.flush();
         }
         giveBackReplyArray(client);
-        if (client.closing && pieces.isEmpty() && to != null && !closed) {
-            to.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        if (client.closing && pieces.isEmpty() && !closed) {
+            path.closeAfterWrites();
         }
         if (!closed && !running) {
             clients.server().clientMemory.look(client);
@@ -461,36 +539,49 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
         }
         takenBytes = 0;
         clients.server().stats.netOutputBytes += length;
-        clients.server().stats.totalWritesProcessed++;
+        countWrite(replies.lent().isEmpty() ? length : replies.heldBytes());
         if (length > UNCOUNTED_BYTES) {
             checkOutputLimits(client, pendingOutputBytes() + length - UNCOUNTED_BYTES);
         }
         List<Replies.Lent> lent = replies.lent();
-        ChannelHandlerContext to = context;
-        if (to == null || closed) {
+        if (closed) {
             replies.clear();
             return;
         }
         if (!lent.isEmpty()) {
             addPieces(Arrays.copyOf(replies.buffer(), length), length, lent);
             replies.clear();
-            writePieces(to);
+            writePieces();
         } else if (length <= PIECE_BYTES && pieces.isEmpty() && underWay() < UNDER_WAY_BYTES_MAX) {
-            ByteBuf out = to.alloc().directBuffer(length);
-            out.writeBytes(replies.buffer(), 0, length);
+            path.write(replies.buffer(), length);
             replies.clear();
-            to.write(out, to.voidPromise());
             wrote = true;
         } else if (length <= PIECE_BYTES) {
             addPiece(Unpooled.copiedBuffer(replies.buffer(), 0, length));
             replies.clear();
-            writePieces(to);
+            writePieces();
         } else {
             addPiece(Unpooled.wrappedBuffer(replies.buffer(), 0, length));
             replies.release();
-            writePieces(to);
+            writePieces();
         }
         enforceOutputLimits(client);
+    }
+
+    @Override
+    public boolean share(byte[] message) {
+        Replies replies = session().replies();
+        if (!(path instanceof RelayPath relay)
+                || closed
+                || piecesBytes > 0
+                || !replies.isIdle()
+                || !relay.share(message, replies.protocol() == 3)) {
+            return false;
+        }
+        clients.server().stats.netOutputBytes += message.length;
+        sharedMessages = true;
+        wrote = true;
+        return true;
     }
 
     /** Adds what stands in the array, which nobody else has, and the parts of strings that belong in between. */
@@ -517,8 +608,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     public boolean wants(long bytes) {
         Session client = session();
         if (takenBytes + bytes > Math.min(REPLY_BYTES_MAX, clients.server().room.clientBytesMax())) {
-            logOverLimit(client);
-        } else if (!isOverOutputLimit(client, pendingOutputBytes() + bytes - UNCOUNTED_BYTES)) {
+            outputLimit.report(client);
+        } else if (!outputLimit.isOver(client, pendingOutputBytes() + bytes - UNCOUNTED_BYTES)) {
             return true;
         }
         overLimit = true;
@@ -532,28 +623,29 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
         piecesBytes += piece.readableBytes();
     }
 
-    private void writePieces(ChannelHandlerContext to) {
+    private void writePieces() {
         if (waitsForDisk()) {
             return;
         }
         while (!pieces.isEmpty() && underWay() < UNDER_WAY_BYTES_MAX) {
             ByteBuf first = pieces.getFirst();
             int count = Math.min(PIECE_BYTES, first.readableBytes());
-            ByteBuf out = to.alloc().directBuffer(count);
-            out.writeBytes(first, count);
             piecesBytes -= count;
-            if (!first.isReadable()) {
+            if (count == first.readableBytes()) {
                 pieces.removeFirst();
             }
-            to.write(out, to.voidPromise());
+            path.write(first, count);
             wrote = true;
             if (underWay() >= UNDER_WAY_BYTES_MAX) {
-                to.flush();
+                path.flush();
             }
         }
         if (wrote) {
             wrote = false;
-            to.flush();
+            path.flush();
+        }
+        if (!closed && (readingStopped || !pieces.isEmpty())) {
+            path.awaitWritable();
         }
     }
 
@@ -564,32 +656,39 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
             return;
         }
         if (ctx.channel().isWritable()) {
-            writePieces(ctx);
-            if (readingStopped && pendingOutputBytes() < unreadBytesMax() / 2) {
-                readingStopped = false;
-                ctx.channel().config().setAutoRead(true);
-                resume();
-            }
-            if (pieces.isEmpty() && session().closing) {
-                flush();
-            }
+            writable();
+        }
+    }
+
+    /** The socket may have room for more. */
+    void writable() {
+        if (closed) {
+            return;
+        }
+        writePieces();
+        if (readingStopped && pendingOutputBytes() < unreadBytesMax() / 2) {
+            readingStopped = false;
+            path.setReading(true);
+            resume();
+        }
+        if (pieces.isEmpty() && session().closing) {
+            flush();
         }
     }
 
     private long underWay() {
-        ChannelHandlerContext to = context;
-        ChannelOutboundBuffer buffer = to == null ? null : to.channel().unsafe().outboundBuffer();
-        return buffer == null ? 0 : buffer.totalPendingWriteBytes();
+        return path.unsentBytesAtMost();
     }
 
     private void enforceOutputLimits(Session client) {
-        long pending = pendingOutputBytes();
-        ChannelHandlerContext to = context;
-        if (pending > UNREAD_ALWAYS_BYTES && !readingStopped && to != null && pending > unreadBytesMax()) {
+        long pending = heldOutputBytes();
+        if (pending > UNREAD_ALWAYS_BYTES && !readingStopped && pending > unreadBytesMax()) {
             readingStopped = true;
-            to.channel().config().setAutoRead(false);
+            path.setReading(false);
+            path.awaitWritable();
         }
-        checkOutputLimits(client, pending);
+        boolean near = outputLimit.reaches(client, pending);
+        checkOutputLimits(client, near ? pendingOutputBytes() : pending); // nobody is closed for an estimate
     }
 
     private long unreadBytesMax() {
@@ -604,41 +703,116 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     }
 
     private void checkOutputLimits(Session client, long pending) {
-        if (!overLimit && isOverOutputLimit(client, pending)) {
+        if (!overLimit && outputLimit.isOver(client, pending)) {
             closeNow();
         }
     }
 
-    /** Whether a client has left too much unread, which is logged then. */
-    private boolean isOverOutputLimit(Session client, long pending) {
-        OutputLimit limit = client.subscriptions() > 0
-                ? clients.outputLimits().pubsub()
-                : clients.outputLimits().normal();
-        boolean over = limit.hardBytes() > 0 && pending >= limit.hardBytes();
-        if (limit.softBytes() > 0 && pending >= limit.softBytes()) {
-            long now = clients.server().nowMillis();
-            if (overSoftLimitSinceMillis == 0) {
-                overSoftLimitSinceMillis = now;
+    // ------------------------------------------------------------------ moving between loops
+
+    /** Called before a write, which is when a busy socket has nothing to send and can move. */
+    private void countWrite(long bytes) {
+        clients.server().stats.totalWritesProcessed++;
+        boolean toLoop = clients.ioThreads().wrote(activity, bytes);
+        if (!(path instanceof DirectPath home)) {
+            clients.server().stats.ioThreadedWrites++;
+            if (!clients.ioThreads().wantsSockets()) {
+                recall();
             }
-            over |= now - overSoftLimitSinceMillis > limit.softSeconds() * 1000L;
-        } else {
-            overSoftLimitSinceMillis = 0;
+        } else if (toLoop && !pinned && canMove() && pendingOutputBytes() == 0) {
+            clients.ioThreads().lend(this, home);
         }
-        if (over) {
-            logOverLimit(client);
-        }
-        return over;
     }
 
-    private void logOverLimit(Session client) {
-        clients.log(
-                Level.WARNING,
-                "Client id=" + client.id() + " addr=" + remote
-                        + " scheduled to be closed ASAP for overcoming of output buffer limits.");
-        clients.server().stats.outputLimitDisconnections++;
+    private boolean canMove() {
+        return !closed && !session().closing && !wrote;
+    }
+
+    /** Asks its I/O loop for the socket; false if it is on none, or cannot move now. */
+    boolean recall() {
+        if (path instanceof RelayPath relay && canMove() && pendingOutputBytes() < GATHERED_BYTES) {
+            hold();
+            relay.release();
+            return true;
+        }
+        return false;
+    }
+
+    /** The socket is on its way to another loop, until {@link #arrived}. */
+    void hold() {
+        path = new HeldPath();
+    }
+
+    void arrived(SocketPath next) {
+        ((HeldPath) path).replayTo(next);
+        path = next;
+        if (!closed) {
+            next.setReading(!readingStopped);
+            if (readingStopped || !pieces.isEmpty()) {
+                writable();
+            }
+            if (wrote) {
+                flushSoon(); // a read that the move cancelled was never reported complete
+            }
+            if (pinned) {
+                resume();
+            }
+        }
+    }
+
+    /** SYNC and PSYNC hand the socket over, so they wait until it is back, unless unsent replies have them refused anyway. */
+    private boolean waitsForSocket(@Nullable Command command) {
+        if (path instanceof DirectPath || command == null || !clients.handsOver(command)) {
+            return false;
+        }
+        unsentAtSync = pendingOutputBytes() + session().replies().length();
+        if (unsentAtSync > 0) {
+            return false;
+        }
+        pinned = true;
+        recall();
+        return true;
     }
 
     // ------------------------------------------------------------------ the end
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            inputEnded();
+        } else {
+            ctx.fireUserEventTriggered(event);
+        }
+    }
+
+    /** No further command will come. The client still gets the replies to those that have run. */
+    void inputEnded() {
+        if (handedOver) {
+            closeNow();
+        } else if (inputLength > 0 && (resuming || behindDisk)) {
+            endsAfterInput = true;
+        } else if (!closed && session().isBlocked()) {
+            clients.dispatcher().closeAfterReply(session()); // or it might be served an element that nobody receives
+        } else if (!closed) {
+            closeAfterFlush();
+        }
+    }
+
+    /** The socket has closed away from this loop, where Vert.x's handler could not be told. */
+    void closedElsewhere() {
+        hold(); // its slot on the I/O loop may go to another socket
+        ended();
+        if (inactive) {
+            return;
+        }
+        inactive = true;
+        ChannelHandlerContext vertx = ((NetSocketInternal) socket).channelHandlerContext();
+        try {
+            ((ChannelInboundHandler) vertx.handler()).channelInactive(vertx);
+        } catch (Exception bug) {
+            failed(bug);
+        }
+    }
 
     @Override
     public void closeAfterFlush() {
@@ -654,9 +828,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
         }
         if (!closed) {
             ended();
-            // With io_uring a socket that is merely closed stays open for its peer as long as a read of it is under
-            // way.
-            ReplicaSocket.hangUp(socket);
+            path.hangUp();
         }
     }
 
@@ -665,7 +837,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
         if (!handedOver) {
             ended();
         }
-        ctx.fireChannelInactive();
+        if (!inactive) {
+            inactive = true;
+            ctx.fireChannelInactive();
+        }
     }
 
     private void ended() {
@@ -687,6 +862,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
             ctx.fireExceptionCaught(cause);
             return;
         }
+        failed(cause);
+    }
+
+    void failed(Throwable cause) {
         if (cause instanceof java.io.IOException) {
             clients.log(Level.DEBUG, "Reading from client: " + cause.getMessage());
         } else {
@@ -704,10 +883,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     @Override
     public HandedOver handOver() {
         ChannelHandlerContext from = context;
-        if (from == null || closed) {
+        if (from == null || closed || !(path instanceof DirectPath)) {
             throw new IllegalStateException("no connection to hand over");
         }
+        pinned = true;
         flushNow();
+        from.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         socket.pause();
         Buffer unread = Buffer.buffer(Arrays.copyOfRange(batch, batchAt, batchEnd));
         handedOver = true;
@@ -752,6 +933,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
 
     @Override
     public long pendingOutputBytes() {
+        return Math.max(unsentAtSync, path.unsentBytes() + piecesBytes);
+    }
+
+    @Override
+    public long heldOutputBytes() {
         return underWay() + piecesBytes;
     }
 

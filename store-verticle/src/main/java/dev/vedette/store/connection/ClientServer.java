@@ -8,6 +8,7 @@ import dev.vedette.store.session.Session;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -57,7 +58,8 @@ public final class ClientServer {
             BooleanSupplier changesUnderWay) {
         this.vertx = vertx;
         this.server = server;
-        Clients all = new Clients(server, dispatcher, users, loop, changesUnderWay);
+        IoThreads ioThreads = new IoThreads((ContextInternal) vertx.getOrCreateContext(), server);
+        Clients all = new Clients(server, dispatcher, users, ioThreads, loop, changesUnderWay);
         this.clients = all;
         Set<Integer> left = new HashSet<>();
         this.plain = new ListeningPort(
@@ -86,6 +88,7 @@ public final class ClientServer {
         server.config.onChange(changed -> move(plain), "port", "bind");
         server.config.onChange(changed -> move(encrypted), "tls-port", "bind");
         server.appendOnly.progress.onMove(clients::diskMoved);
+        clients.ioThreads().begin();
         return plain.listen()
                 .compose(bound -> encrypted.listen())
                 .compose(bound -> listenUnix())
@@ -207,6 +210,16 @@ public final class ClientServer {
             }
         }
         return Future.join(closing).mapEmpty();
+    }
+
+    /** Whether I/O threads have sockets, and so perhaps replies that are still to be sent. */
+    public boolean isUsingIoThreads() {
+        return clients.ioThreads().hasSockets();
+    }
+
+    /** Ends the I/O threads; to be called after {@link #hangUp}. */
+    public Future<Void> stopIoThreads() {
+        return clients.ioThreads().stop();
     }
 
     /** Hangs up on whoever is left. */

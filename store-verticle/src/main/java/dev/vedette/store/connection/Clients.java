@@ -1,9 +1,10 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.command.acl.Users;
-import dev.vedette.store.config.OutputLimits;
 import dev.vedette.store.session.Session;
 import dev.vedette.wire.bus.ReplicaSocket;
 import dev.vedette.wire.socket.AcceptPause;
@@ -48,6 +49,7 @@ final class Clients {
     private final Dispatcher dispatcher;
     private final Executor loop;
     private final Users users;
+    private final IoThreads ioThreads;
     private byte @Nullable [] replyArray;
     private @Nullable Lookahead lookahead = new Lookahead();
     private byte[] scratch = new byte[SCRATCH_BYTES];
@@ -69,12 +71,19 @@ final class Clients {
      * @param loop runs a task later on the event loop
      * @param changesUnderWay whether changes wait for the end of the turn, then to go to replicas
      */
-    Clients(ServerState server, Dispatcher dispatcher, Users users, Executor loop, BooleanSupplier changesUnderWay) {
+    Clients(
+            ServerState server,
+            Dispatcher dispatcher,
+            Users users,
+            IoThreads ioThreads,
+            Executor loop,
+            BooleanSupplier changesUnderWay) {
         this.server = server;
         this.dispatcher = dispatcher;
         this.loop = loop;
         this.changesUnderWay = changesUnderWay;
         this.users = users;
+        this.ioThreads = ioThreads;
     }
 
     ServerState server() {
@@ -89,8 +98,14 @@ final class Clients {
         return dispatcher;
     }
 
-    OutputLimits outputLimits() {
-        return server.settings.outputLimits;
+    IoThreads ioThreads() {
+        return ioThreads;
+    }
+
+    /** Whether that command gives its client's socket to the replication verticle. */
+    boolean handsOver(Command command) {
+        return command.has(CommandFlag.NO_MULTI)
+                && (command.name().equals("psync") || command.name().equals("sync"));
     }
 
     /** An array for the replies of one run, the same one for all connections in turn; to be given back. */
@@ -115,7 +130,6 @@ final class Clients {
     }
 
     void giveBack(Lookahead borrowed) {
-        borrowed.clear(scratch);
         lookahead = borrowed;
     }
 

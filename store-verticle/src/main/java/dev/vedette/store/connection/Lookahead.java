@@ -1,5 +1,7 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.Value;
@@ -37,6 +39,10 @@ final class Lookahead {
     private final long[] hashes = new long[COMMANDS_MAX];
     private final @Nullable Value[] found = new Value[COMMANDS_MAX];
     private final Value[] collections = new Value[COMMANDS_MAX];
+    private final int[] numbers = new int[COMMANDS_MAX];
+    /** An I/O loop has parsed the commands: {@link #numbers} and {@link #hashes} are known. */
+    private boolean prepared;
+
     private int count;
     private int at = -1;
     /** Nobody asks for this; it keeps the reading from being optimized away. */
@@ -67,6 +73,7 @@ final class Lookahead {
     RequestParser.Found fill(RequestParser parser, byte[] bytes, int from, int end) {
         count = 0;
         at = -1;
+        prepared = false;
         RequestParser.Found first = parser.parse(bytes, from, end, parsed[0]);
         if (first != RequestParser.Found.COMMAND) {
             return first;
@@ -84,6 +91,27 @@ final class Lookahead {
         return first;
     }
 
+    /** Takes the next commands that an I/O loop has parsed, of which there is at least one; it begins at {@code from}. */
+    RequestParser.Found fill(ParsedRead read, int from) {
+        at = -1;
+        prepared = true;
+        for (count = 0; count < COMMANDS_MAX && read.hasCommand(); count++) {
+            read.nextCommand(parsed[count]);
+            commands[count] = parsed[count];
+            starts[count] = count == 0 ? from : ends[count - 1];
+            ends[count] = read.commandEnd();
+            canonical[count] = true;
+            hashes[count] = read.keyHash();
+            numbers[count] = read.commandNumber();
+        }
+        return RequestParser.Found.COMMAND;
+    }
+
+    /** The hash of the first argument, which is the key of most commands. */
+    static long keyHash(Args args) {
+        return args.count() > 1 ? KeyHash.of(args.array(1), args.offset(1), args.length(1)) : 0;
+    }
+
     private void add(RequestParser parser, int start) {
         commands[count] = parser.args();
         starts[count] = start;
@@ -98,9 +126,8 @@ final class Lookahead {
             return;
         }
         int sum = 0;
-        for (int i = 0; i < count; i++) {
-            Args args = commands[i];
-            hashes[i] = args.count() > 1 ? KeyHash.of(args.array(1), args.offset(1), args.length(1)) : 0;
+        for (int i = 0; i < count && !prepared; i++) {
+            hashes[i] = keyHash(commands[i]);
         }
         database.warm(hashes, count, found);
         int large = 0;
@@ -131,6 +158,12 @@ final class Lookahead {
     /** The arguments of the present command. */
     Args args() {
         return commands[at];
+    }
+
+    /** The present command, or null if the table has none of its name. */
+    @Nullable
+    Command command(CommandTable table) {
+        return prepared ? table.declared().get(numbers[at]) : table.find(commands[at]);
     }
 
     /** Where the present command begins. */

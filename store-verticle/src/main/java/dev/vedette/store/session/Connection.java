@@ -26,6 +26,21 @@ public interface Connection {
     /** Bytes sent by the session and not yet taken by the kernel. */
     long pendingOutputBytes();
 
+    /** As {@link #pendingOutputBytes}, for accounts of memory: may be a kilobyte too high where that is cheaper to know. */
+    default long heldOutputBytes() {
+        return pendingOutputBytes();
+    }
+
+    /**
+     * Queues a message that many receive, without copying it on this thread; {@link #flushSoon} must follow.
+     *
+     * @param message a RESP2 array that never changes
+     * @return false when nothing was done, and the message is to be written to the session's replies
+     */
+    default boolean share(byte[] message) {
+        return false;
+    }
+
     /** Bytes received and not yet executed. */
     long pendingInputBytes();
 

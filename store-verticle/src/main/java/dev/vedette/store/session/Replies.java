@@ -291,6 +291,11 @@ public final class Replies {
 
     // ------------------------------------------------------------------ messages
 
+    /** Whether nothing is here or being written, so that a message may be sent past it. */
+    public boolean isIdle() {
+        return length == 0 && !replying && !dropped;
+    }
+
     /** A command begins its reply: messages that come meanwhile must not fall into the midst of it. */
     public void beginReply() {
         replying = true;

@@ -1,5 +1,5 @@
 /**
- * What the operating system is told about threads. Knows nothing of what they do.
+ * Threads and event loops: how they are scheduled, and how they pass batches to each other. Knows nothing of what they do.
  */
 @NullMarked
 package dev.vedette.store.thread;

@@ -138,7 +138,7 @@ final class InfoReport {
         field("lru_clock", server.nowMillis() / 1000 & 0xffffff);
         field("executable", server.facts.executable());
         field("config_file", config.file() == null ? "" : config.file().toString());
-        field("io_threads_active", 0);
+        field("io_threads_active", server.stats.ioThreadsActive ? 1 : 0);
         if (!config.getString("availability-zone").isEmpty()) {
             field("availability_zone", config.getString("availability-zone"));
         }
@@ -383,11 +383,9 @@ final class InfoReport {
         field("dump_payload_sanitizations", stats.dumpPayloadSanitizations);
         field("total_reads_processed", stats.totalReadsProcessed);
         field("total_writes_processed", stats.totalWritesProcessed);
-        zeros(
-                "io_threaded_reads_processed",
-                "io_threaded_writes_processed",
-                "reply_buffer_shrinks",
-                "reply_buffer_expands");
+        field("io_threaded_reads_processed", stats.ioThreadedReads);
+        field("io_threaded_writes_processed", stats.ioThreadedWrites);
+        zeros("reply_buffer_shrinks", "reply_buffer_expands");
         field("slowlog_length", server.slowLog.size());
         for (SlowLog.Slow latest : server.slowLog.newest(1)) {
             field("slowlog_last_id", latest.id());

@@ -1,0 +1,60 @@
+package dev.vedette.store.connection;
+
+import dev.vedette.wire.bus.ReplicaSocket;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.vertx.core.net.NetSocket;
+
+/** The path to a socket on the store's own event loop. */
+record DirectPath(NetSocket socket, ChannelHandlerContext context) implements SocketPath {
+
+    /** Bytes that wait in a channel; may be asked from any thread. */
+    static long unsentBytesOf(Channel channel) {
+        ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
+        return buffer == null ? 0 : buffer.totalPendingWriteBytes();
+    }
+
+    @Override
+    public void write(byte[] bytes, int length) {
+        context.write(context.alloc().directBuffer(length).writeBytes(bytes, 0, length), context.voidPromise());
+    }
+
+    @Override
+    public void write(ByteBuf piece, int length) {
+        context.write(context.alloc().directBuffer(length).writeBytes(piece, length), context.voidPromise());
+    }
+
+    @Override
+    public void flush() {
+        context.flush();
+    }
+
+    @Override
+    public long unsentBytes() {
+        return unsentBytesOf(context.channel());
+    }
+
+    /** The channel reports it unasked. */
+    @Override
+    public void awaitWritable() {}
+
+    @Override
+    public void setReading(boolean reading) {
+        context.channel().config().setAutoRead(reading);
+    }
+
+    @Override
+    public void closeAfterWrites() {
+        context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    /** With io_uring a socket that is merely closed stays open for its peer while a read of it is under way. */
+    @Override
+    public void hangUp() {
+        ReplicaSocket.hangUp(socket);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.vedette.store.connection;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Stands in while a socket is on no event loop, and replays the calls when it has arrived. */
+final class HeldPath implements SocketPath {
+
+    private final List<Consumer<SocketPath>> calls = new ArrayList<>();
+    private long heldBytes;
+
+    void replayTo(SocketPath path) {
+        // A call may make the channel report back, and the connection add to the list.
+        for (int i = 0; i < calls.size(); i++) {
+            calls.get(i).accept(path);
+        }
+    }
+
+    @Override
+    public void write(byte[] bytes, int length) {
+        write(Unpooled.copiedBuffer(bytes, 0, length), length);
+    }
+
+    @Override
+    public void write(ByteBuf piece, int length) {
+        ByteBuf slice = piece.readSlice(length);
+        heldBytes += length;
+        calls.add(path -> path.write(slice, length));
+    }
+
+    @Override
+    public void flush() {
+        calls.add(SocketPath::flush);
+    }
+
+    @Override
+    public long unsentBytes() {
+        return heldBytes;
+    }
+
+    /** The connection looks by itself when the socket has arrived. */
+    @Override
+    public void awaitWritable() {}
+
+    /** The connection sets it anew when the socket has arrived. */
+    @Override
+    public void setReading(boolean reading) {}
+
+    @Override
+    public void closeAfterWrites() {
+        calls.add(SocketPath::closeAfterWrites);
+    }
+
+    @Override
+    public void hangUp() {
+        calls.add(SocketPath::hangUp);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.vedette.store.connection;
+
+import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.thread.Doorbell;
+import dev.vedette.store.thread.Mailbox;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.EventLoop;
+import java.util.Arrays;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An I/O loop: carries out the orders of the store's loop on its sockets, and reports what they bring, once a turn. Thread: that
+ * I/O loop. {@link LoopLink} is the other end.
+ */
+final class IoLoop {
+
+    /** A thread whose reader is further behind than this waits for it. */
+    static final long BACKLOG_BYTES_MAX = 512 * 1024;
+    /** How long such a thread sleeps before it looks again. */
+    static final long BACKLOG_PAUSE_NANOS = 100_000;
+    /** So much is published without waiting for the end of the turn. */
+    private static final int BATCH_BYTES = 32 * 1024;
+
+    private static final byte[] NONE = new byte[0];
+
+    private final EventLoop eventLoop;
+    private final Mailbox.Reader orders;
+    private final Mailbox.Writer reports;
+    private final Doorbell store;
+    private final ParsedRead.Encoder encoder;
+    private final Runnable endTurn = this::endTurn;
+    private @Nullable LoopSocket[] sockets = new LoopSocket[16];
+    private byte[] message = NONE;
+    private boolean endingTurn;
+    private long published;
+    private volatile boolean waiting;
+
+    IoLoop(EventLoop eventLoop, Mailbox.Reader orders, Mailbox.Writer reports, Doorbell store, CommandTable commands) {
+        this.eventLoop = eventLoop;
+        this.orders = orders;
+        this.reports = reports;
+        this.store = store;
+        this.encoder = new ParsedRead.Encoder(commands);
+    }
+
+    EventLoop eventLoop() {
+        return eventLoop;
+    }
+
+    /** Whether orders are being carried out, so that it is safe to wait for that. May be called from any thread. */
+    boolean isWorking() {
+        return !waiting && !eventLoop.isShuttingDown();
+    }
+
+    // ------------------------------------------------------------------ orders
+
+    void readOrders() {
+        orders.beginBatch();
+        while (orders.next()) {
+            readOrder();
+        }
+    }
+
+    private void readOrder() {
+        int kind = orders.kind();
+        int slot = orders.subject();
+        LoopSocket socket = slot < sockets.length ? sockets[slot] : null;
+        if (kind == Mail.MESSAGE) {
+            message = orders.detach(byte[].class);
+        } else if (kind == Mail.ADOPT) {
+            adopt(slot, orders.detach(LoopSocket.class));
+        } else if (socket != null) {
+            try {
+                carryOut(kind, socket);
+            } catch (RuntimeException | OutOfMemoryError failure) {
+                socket.fail(failure);
+            }
+        } else if (kind == Mail.WRITE_PIECE) {
+            orders.detach(ByteBuf.class); // the socket has closed meanwhile
+        }
+    }
+
+    private void adopt(int slot, LoopSocket socket) {
+        if (slot >= sockets.length) {
+            sockets = Arrays.copyOf(sockets, slot * 2);
+        }
+        sockets[slot] = socket;
+        socket.adopt();
+    }
+
+    private void carryOut(int kind, LoopSocket socket) {
+        switch (kind) {
+            case Mail.WRITE -> socket.write(orders.array(), orders.offset(), orders.length());
+            case Mail.WRITE_PIECE -> socket.write(orders.detach(ByteBuf.class));
+            case Mail.WRITE_MESSAGE -> socket.write(message, 0, message.length);
+            case Mail.WRITE_PUSH -> socket.writePush(message);
+            case Mail.FLUSH -> socket.flush();
+            case Mail.AWAIT_WRITABLE -> socket.awaitWritable();
+            case Mail.START_READING -> socket.setReading(true);
+            case Mail.STOP_READING -> socket.setReading(false);
+            case Mail.CLOSE_AFTER_WRITES -> socket.closeAfterWrites();
+            case Mail.HANG_UP -> socket.hangUp();
+            case Mail.RELEASE -> socket.release();
+            default -> throw new IllegalStateException("an order of kind " + kind);
+        }
+    }
+
+    // ------------------------------------------------------------------ reports
+
+    /** Whether the slot is still that socket's. A late event must not be reported as the next one's. */
+    boolean holds(int slot, LoopSocket socket) {
+        return sockets[slot] == socket;
+    }
+
+    void report(int kind, int slot) {
+        reports.add(kind, slot);
+        publishSoon();
+    }
+
+    void reportFailure(int slot, Throwable cause) {
+        reports.attach(Mail.FAILED, slot, cause);
+        publishSoon();
+    }
+
+    /** Makes the last report about a socket. */
+    void forget(int kind, int slot) {
+        sockets[slot] = null;
+        report(kind, slot);
+    }
+
+    void reportRead(int slot, ByteBuf bytes) {
+        while (bytes.isReadable()) {
+            encoder.encode(bytes, slot, reports);
+            if (reports.position() - published >= BATCH_BYTES) {
+                publish();
+            }
+        }
+        publishSoon();
+    }
+
+    private void publishSoon() {
+        if (!endingTurn) {
+            endingTurn = true;
+            eventLoop.execute(endTurn);
+        }
+    }
+
+    private void endTurn() {
+        endingTurn = false;
+        publish();
+    }
+
+    private void publish() {
+        published = reports.position();
+        if (reports.publish(published)) {
+            store.ring();
+        }
+        if (reports.backlogBytes() > BACKLOG_BYTES_MAX) {
+            awaitStore();
+        }
+    }
+
+    /** Blocks the loop on purpose: requests stay in the kernel while the store is busy, as they do without I/O loops. */
+    private void awaitStore() {
+        waiting = true;
+        while (reports.backlogBytes() > BACKLOG_BYTES_MAX && !eventLoop.isShuttingDown()) {
+            LockSupport.parkNanos(BACKLOG_PAUSE_NANOS);
+        }
+        waiting = false;
+    }
+}

@@ -1,0 +1,213 @@
+package dev.vedette.store.connection;
+
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.thread.Doorbell;
+import dev.vedette.store.thread.Scheduling;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server's I/O loops ({@code io-threads}): starts them when they are first needed, spreads sockets over them as the {@link
+ * IoPolicy} says, and exchanges batches with them. Thread: the store's event loop.
+ */
+final class IoThreads {
+
+    /** Sockets that come back from one loop in a period, so that thousands do not stall the store. */
+    private static final int RECALLS_MAX = 64;
+
+    private static final long CLOSING_LOOK_MILLIS = 5;
+    private static final int CLOSING_LOOKS = 200;
+
+    private final ContextInternal context;
+    private final EventLoop storeLoop;
+    private final ServerState server;
+    private final IoPolicy policy;
+    private final List<LoopLink> links = new ArrayList<>();
+    private final Runnable endTurn = this::endTurn;
+    private final Runnable publishBehindReplicas = this::publishBehindReplicas;
+    private @Nullable EventLoopGroup group;
+    private boolean enabled;
+    private boolean endingTurn;
+    private boolean behindReplicas;
+
+    IoThreads(ContextInternal context, ServerState server) {
+        this.context = context;
+        this.storeLoop = context.nettyEventLoop();
+        this.server = server;
+        this.policy = new IoPolicy(
+                server.config, Runtime.getRuntime().availableProcessors(), System.getenv(IoPolicy.FORCING_VARIABLE));
+    }
+
+    /** Begins to watch the load. */
+    void begin() {
+        enabled = policy.loops() > 0;
+        if (enabled) {
+            policy.configure(server.config);
+            server.config.onChange(
+                    changed -> {
+                        policy.configure(changed);
+                        return null;
+                    },
+                    "events-per-io-thread");
+            context.owner().setPeriodic(IoPolicy.PERIOD_MILLIS, timer -> endPeriod());
+        }
+    }
+
+    // ------------------------------------------------------------------ where sockets are
+
+    /** Counts a write, and returns whether that socket belongs on an I/O loop. */
+    boolean wrote(IoPolicy.Activity socket, long bytes) {
+        return enabled && policy.wrote(socket, bytes);
+    }
+
+    boolean wantsSockets() {
+        return policy.usesLoops();
+    }
+
+    /** Moves a socket that has nothing to send to the loop with the fewest. */
+    void lend(ClientConnection connection, DirectPath home) {
+        if (group != null || start()) {
+            server.stats.ioThreadsActive = true;
+            Collections.min(links, Comparator.comparingInt(LoopLink::sockets)).lend(connection, home);
+        }
+    }
+
+    private boolean start() {
+        EventLoopGroup loops = null;
+        try {
+            loops = new MultiThreadIoEventLoopGroup(
+                    policy.loops(),
+                    new DefaultThreadFactory("vedette-io", true),
+                    context.owner().transport().ioHandlerFactory());
+            Doorbell bell = new Doorbell(storeLoop, this::hasReports, this::readReports);
+            for (int i = 0; i < policy.loops(); i++) {
+                EventLoop loop = loops.next();
+                loop.execute(Scheduling::answerSoon);
+                links.add(new LoopLink(server, storeLoop, bell, loop, this::publishSoon));
+            }
+        } catch (RuntimeException | LinkageError | OutOfMemoryError refused) {
+            enabled = false;
+            links.clear();
+            if (loops != null) {
+                loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            }
+            server.log.log(Level.WARNING, "Cannot start I/O threads, one thread goes on serving all clients", refused);
+            return false;
+        }
+        group = loops;
+        server.log.log(Level.INFO, "Started " + policy.loops() + " I/O threads beside the one that runs commands");
+        return true;
+    }
+
+    private void endPeriod() {
+        policy.endPeriod();
+        if (!policy.usesLoops()) {
+            links.forEach(link -> link.recall(RECALLS_MAX));
+        }
+        server.stats.ioThreadsActive = hasSockets();
+    }
+
+    boolean hasSockets() {
+        for (LoopLink link : links) {
+            if (link.sockets() > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    // ------------------------------------------------------------------ batches
+
+    private boolean hasReports() {
+        for (int i = 0; i < links.size(); i++) {
+            if (links.get(i).hasReports()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void readReports() {
+        for (int i = 0; i < links.size(); i++) {
+            LoopLink link = links.get(i);
+            if (link.hasReports()) {
+                link.readReports();
+                if (server.replication.replicas().isEmpty()) {
+                    link.mark();
+                    link.publish(); // this loop writes while the next one's commands run
+                }
+            }
+        }
+    }
+
+    private void publishSoon() {
+        if (!endingTurn) {
+            endingTurn = true;
+            if (!behindReplicas) {
+                storeLoop.execute(endTurn);
+            }
+        }
+    }
+
+    /**
+     * A reply is flushed after its changes were flushed to the replicas' sockets, which are on the store's loop. With io_uring
+     * the kernel gets those only in the next turn, and an I/O loop must not be faster.
+     */
+    private void endTurn() {
+        endingTurn = false;
+        links.forEach(LoopLink::mark);
+        if (server.replication.replicas().isEmpty()) {
+            publish();
+        } else {
+            behindReplicas = true;
+            Doorbell.nextTurn(storeLoop, publishBehindReplicas);
+        }
+    }
+
+    private void publishBehindReplicas() {
+        behindReplicas = false;
+        publish();
+        if (endingTurn) {
+            storeLoop.execute(endTurn);
+        }
+    }
+
+    private void publish() {
+        links.forEach(LoopLink::publish);
+        links.forEach(LoopLink::awaitLoop);
+    }
+
+    // ------------------------------------------------------------------ the end
+
+    /** Ends the threads when they have closed their sockets, which they were told to before, or after a second. */
+    Future<Void> stop() {
+        enabled = false;
+        if (group == null) {
+            return Future.succeededFuture();
+        }
+        Promise<Void> stopped = context.promise();
+        stopWhenEmpty(group, CLOSING_LOOKS, stopped);
+        return stopped.future();
+    }
+
+    private void stopWhenEmpty(EventLoopGroup loops, int looks, Promise<Void> stopped) {
+        if (looks > 0 && hasSockets()) {
+            storeLoop.schedule(
+                    () -> stopWhenEmpty(loops, looks - 1, stopped), CLOSING_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        } else {
+            loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).addListener(ended -> stopped.complete());
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package dev.vedette.store.connection;
+
+import dev.vedette.wire.bus.ReplicaSocket;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.net.NetSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's socket on an I/O loop. Stands in front of the {@link ClientConnection} and turns the channel's events into
+ * reports, so that neither that handler nor Vert.x's is called on this thread. Decides nothing.
+ */
+final class LoopSocket extends ChannelInboundHandlerAdapter {
+
+    private static final int GATHERED_BYTES_MAX = 16 * 1024;
+
+    private final IoLoop loop;
+    private final int slot;
+    private final NetSocket socket;
+    /** The connection's, from which writes pass through TLS and not through Vert.x. */
+    private final ChannelHandlerContext out;
+
+    private final Channel channel;
+    /** Small writes since the last flush. */
+    private @Nullable ByteBuf gathered;
+    /** Bytes given to the channel so far; written by the I/O loop only. */
+    private volatile long queuedBytes;
+
+    private boolean awaitingWritable;
+
+    LoopSocket(IoLoop loop, int slot, DirectPath home) {
+        this.loop = loop;
+        this.slot = slot;
+        this.socket = home.socket();
+        this.out = home.context();
+        this.channel = out.channel();
+    }
+
+    /** How many bytes the kernel has taken, at least. May be called from any thread. */
+    long sentBytes() {
+        long queued = queuedBytes; // first: the other order could count bytes as sent that were queued in between
+        return queued - DirectPath.unsentBytesOf(channel);
+    }
+
+    // ------------------------------------------------------------------ orders
+
+    void adopt() {
+        SocketMove.attach(channel, loop.eventLoop(), attached -> {
+            if (attached) {
+                channel.pipeline().addBefore(out.name(), null, this);
+                loop.report(Mail.SERVED, slot);
+            } else {
+                loop.forget(Mail.CLOSED, slot);
+            }
+        });
+    }
+
+    void release() {
+        queueGathered();
+        SocketMove.detach(channel, outcome -> {
+            switch (outcome) {
+                case DETACHED -> loop.forget(Mail.RELEASED, slot);
+                case STAYED -> loop.report(Mail.SERVED, slot);
+                case CLOSED -> channelInactive(out);
+            }
+        });
+    }
+
+    void write(byte[] bytes, int from, int length) {
+        gather(length).writeBytes(bytes, from, length);
+    }
+
+    void write(ByteBuf piece) {
+        gather(piece.readableBytes()).writeBytes(piece);
+    }
+
+    void writePush(byte[] message) {
+        gather(message.length).writeByte('>').writeBytes(message, 1, message.length - 1);
+    }
+
+    private ByteBuf gather(int length) {
+        if (gathered != null && gathered.readableBytes() + length > GATHERED_BYTES_MAX) {
+            queueGathered();
+        }
+        if (gathered == null) {
+            gathered = out.alloc().directBuffer(length);
+        }
+        return gathered;
+    }
+
+    private void queueGathered() {
+        ByteBuf bytes = gathered;
+        if (bytes != null) {
+            gathered = null;
+            long queued = queuedBytes + bytes.readableBytes();
+            out.write(bytes, out.voidPromise());
+            queuedBytes = queued;
+        }
+    }
+
+    void flush() {
+        queueGathered();
+        out.flush();
+    }
+
+    void awaitWritable() {
+        queueGathered();
+        awaitingWritable = true;
+        reportIfWritable();
+    }
+
+    void setReading(boolean reading) {
+        channel.config().setAutoRead(reading);
+    }
+
+    void closeAfterWrites() {
+        queueGathered();
+        out.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> out.close());
+    }
+
+    void hangUp() {
+        ReplicaSocket.hangUp(socket);
+        out.close(); // a close from the pipeline's tail stops at the CloseGuard
+    }
+
+    /** Nothing may be sent behind a write that was lost. */
+    void fail(Throwable cause) {
+        if (loop.holds(slot, this)) {
+            loop.reportFailure(slot, cause);
+            hangUp();
+        }
+    }
+
+    // ------------------------------------------------------------------ events
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        try {
+            if (message instanceof ByteBuf bytes && loop.holds(slot, this)) {
+                loop.reportRead(slot, bytes);
+            }
+        } finally {
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {}
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        reportIfWritable();
+    }
+
+    private void reportIfWritable() {
+        if (awaitingWritable && channel.isWritable() && loop.holds(slot, this)) {
+            awaitingWritable = false;
+            loop.report(Mail.WRITABLE, slot);
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent && loop.holds(slot, this)) {
+            loop.report(Mail.END_OF_INPUT, slot);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (loop.holds(slot, this)) {
+            loop.reportFailure(slot, cause);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        ReferenceCountUtil.release(gathered);
+        gathered = null;
+        if (loop.holds(slot, this)) {
+            loop.forget(Mail.CLOSED, slot);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.vedette.store.connection;
+
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.config.OutputLimit;
+import dev.vedette.store.config.OutputLimits;
+import dev.vedette.store.session.Session;
+import java.lang.System.Logger.Level;
+
+/** Judges one client's unsent replies by {@code client-output-buffer-limit}. Thread: the store's event loop. */
+final class OutputLimitWatch {
+
+    private final ServerState server;
+    private long overSoftLimitSinceMillis;
+
+    OutputLimitWatch(ServerState server) {
+        this.server = server;
+    }
+
+    /** Whether so many bytes reach the hard or the soft limit, however briefly. */
+    boolean reaches(Session client, long pending) {
+        OutputLimit limit = limitOf(client);
+        return reaches(limit.hardBytes(), pending) || reaches(limit.softBytes(), pending);
+    }
+
+    private static boolean reaches(long limitBytes, long pending) {
+        return limitBytes > 0 && pending >= limitBytes;
+    }
+
+    /** Whether the client is to be closed, which is then reported. */
+    boolean isOver(Session client, long pending) {
+        OutputLimit limit = limitOf(client);
+        boolean over = reaches(limit.hardBytes(), pending);
+        if (reaches(limit.softBytes(), pending)) {
+            long now = server.nowMillis();
+            if (overSoftLimitSinceMillis == 0) {
+                overSoftLimitSinceMillis = now;
+            }
+            over |= now - overSoftLimitSinceMillis > limit.softSeconds() * 1000L;
+        } else {
+            overSoftLimitSinceMillis = 0;
+        }
+        if (over) {
+            report(client);
+        }
+        return over;
+    }
+
+    /** Logs and counts that the client is closed for its replies. */
+    void report(Session client) {
+        server.log.log(
+                Level.WARNING,
+                "Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
+                        + " scheduled to be closed ASAP for overcoming of output buffer limits.");
+        server.stats.outputLimitDisconnections++;
+    }
+
+    private OutputLimit limitOf(Session client) {
+        OutputLimits limits = server.settings.outputLimits;
+        return client.subscriptions() > 0 ? limits.pubsub() : limits.normal();
+    }
+}

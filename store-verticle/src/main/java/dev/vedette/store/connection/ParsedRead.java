@@ -1,0 +1,169 @@
+package dev.vedette.store.connection;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.thread.Mailbox;
+import io.netty.buffer.ByteBuf;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
+/**
+ * The bytes of one read on an I/O loop, with the commands that the loop found in them; a cursor over a mailbox record.
+ *
+ * <pre>
+ *   record:   hash of the first key(8)  length(4)  bytes(length)  command ...
+ *   command:  hash of its key(8)  number in the table(4)  end(4)  arguments(4)  { offset(4) length(4) } ...
+ * </pre>
+ *
+ * <p>The I/O loop knows nothing of the session. It assumes that a read begins with a command, and stops at anything but a
+ * complete, canonical, known command. The store's loop uses the result where the assumption holds, and parses the rest itself, so
+ * all protocol errors and limits are judged in one place.
+ */
+final class ParsedRead {
+
+    private static final int READ_BYTES_MAX = 64 * 1024;
+    private static final int HEAD_BYTES = 12;
+    private static final int COMMAND_BYTES = 20;
+    private static final int ARGUMENT_BYTES = 8;
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
+    private final Mailbox.Reader records;
+    private int from;
+    private int end;
+    private int commandAt;
+    private int nextAt;
+    private int recordEnd;
+
+    ParsedRead(Mailbox.Reader records) {
+        this.records = records;
+    }
+
+    /** The hash of the first command's key in the record whose payload begins there; 0 without one. */
+    static long firstHash(byte[] page, int offset) {
+        return (long) LONGS.get(page, offset);
+    }
+
+    /** Moves to the reader's current record. */
+    void open() {
+        int offset = records.offset();
+        from = offset + HEAD_BYTES;
+        end = from + (int) INTS.get(array(), offset + 8);
+        nextAt = end;
+        recordEnd = offset + records.length();
+    }
+
+    /** Holds what was read, from {@link #from} to {@link #end}, until the reader moves on. */
+    byte[] array() {
+        return records.array();
+    }
+
+    int from() {
+        return from;
+    }
+
+    int end() {
+        return end;
+    }
+
+    boolean hasCommand() {
+        return nextAt < recordEnd;
+    }
+
+    /** Discards the remaining commands; their bytes stay. */
+    void skipCommands() {
+        nextAt = recordEnd;
+    }
+
+    /** Moves to the next command, and puts its arguments into {@code args}. */
+    void nextCommand(Args args) {
+        byte[] page = array();
+        commandAt = nextAt;
+        int at = commandAt + COMMAND_BYTES;
+        args.clear();
+        for (int left = (int) INTS.get(page, commandAt + 16); left > 0; left--) {
+            args.add(page, (int) INTS.get(page, at), (int) INTS.get(page, at + 4));
+            at += ARGUMENT_BYTES;
+        }
+        nextAt = at;
+    }
+
+    long keyHash() {
+        return (long) LONGS.get(array(), commandAt);
+    }
+
+    /** The command's index in {@link CommandTable#declared}. */
+    int commandNumber() {
+        return (int) INTS.get(array(), commandAt + 8);
+    }
+
+    int commandEnd() {
+        return (int) INTS.get(array(), commandAt + 12);
+    }
+
+    /** Writes such records, on an I/O loop. The table of commands does not change once the server listens. */
+    static final class Encoder {
+
+        /** Below any {@code proto-max-bulk-len}, and below the size for which the parser allocates. */
+        private record SmallArguments() implements RequestParser.Limits {
+            @Override
+            public long bulkBytesMax() {
+                return 16 * 1024;
+            }
+
+            @Override
+            public boolean isStranger() {
+                return false;
+            }
+        }
+
+        private final CommandTable commands;
+        private final RequestParser parser = new RequestParser(new SmallArguments());
+        private final Args args = new Args();
+
+        Encoder(CommandTable commands) {
+            this.commands = commands;
+        }
+
+        /** Makes one record of as many of the bytes as fit. */
+        void encode(ByteBuf bytes, int slot, Mailbox.Writer to) {
+            int length = Math.min(bytes.readableBytes(), READ_BYTES_MAX);
+            int head = to.reserve(HEAD_BYTES + length);
+            byte[] page = to.array();
+            int from = head + HEAD_BYTES;
+            int end = from + length;
+            bytes.readBytes(page, from, length);
+            int recordEnd = addCommands(page, from, end, to.limit());
+            LONGS.set(page, head, recordEnd > end ? (long) LONGS.get(page, end) : 0L);
+            INTS.set(page, head + 8, length);
+            to.commit(Mail.READ, slot, recordEnd - head);
+        }
+
+        private int addCommands(byte[] page, int from, int end, int limit) {
+            int at = end;
+            for (int next = from; next < end && page[next] == '*'; next = parser.next()) {
+                if (parser.parse(page, next, end, args) != RequestParser.Found.COMMAND || !parser.isCanonical()) {
+                    parser.reset();
+                    break;
+                }
+                Command command = commands.find(args);
+                if (command == null || at + COMMAND_BYTES + ARGUMENT_BYTES * args.count() > limit) {
+                    break;
+                }
+                LONGS.set(page, at, Lookahead.keyHash(args));
+                INTS.set(page, at + 8, command.number());
+                INTS.set(page, at + 12, parser.next());
+                INTS.set(page, at + 16, args.count());
+                at += COMMAND_BYTES;
+                for (int i = 0; i < args.count(); i++) {
+                    INTS.set(page, at, args.offset(i));
+                    INTS.set(page, at + 4, args.length(i));
+                    at += ARGUMENT_BYTES;
+                }
+            }
+            return at;
+        }
+    }
+}

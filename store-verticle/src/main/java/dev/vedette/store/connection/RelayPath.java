@@ -1,0 +1,113 @@
+package dev.vedette.store.connection;
+
+import dev.vedette.store.thread.Mailbox;
+import io.netty.buffer.ByteBuf;
+
+/** The path to a socket on an I/O loop: each call becomes an order in that loop's mailbox. */
+final class RelayPath implements SocketPath {
+
+    /** To ask the other thread costs cache misses, so up to this many bytes are presumed unsent instead. */
+    private static final int PRESUMED_BYTES_MAX = 1024;
+    /** A subscriber that may be further behind is sent messages the ordinary way, which has flow control. */
+    private static final int SHARED_BYTES_MAX = 256 * 1024;
+
+    private final LoopLink link;
+    private final int slot;
+    private final LoopSocket remote;
+    private long writtenBytes;
+    private long knownSentBytes;
+    private boolean awaitingWritable;
+
+    RelayPath(LoopLink link, int slot, LoopSocket remote) {
+        this.link = link;
+        this.slot = slot;
+        this.remote = remote;
+    }
+
+    @Override
+    public void write(byte[] bytes, int length) {
+        Mailbox.Writer orders = link.orders();
+        int from = 0;
+        while (from < length) {
+            int at = orders.reserve(1);
+            int count = Math.min(length - from, orders.limit() - at);
+            System.arraycopy(bytes, from, orders.array(), at, count);
+            orders.commit(Mail.WRITE, slot, count);
+            from += count;
+        }
+        writtenBytes += length;
+    }
+
+    @Override
+    public void write(ByteBuf piece, int length) {
+        link.orders().attach(Mail.WRITE_PIECE, slot, piece.readSlice(length));
+        writtenBytes += length;
+    }
+
+    /** Queues a pub/sub message, which the I/O loop is given once for all its sockets; false when too much is unsent. */
+    boolean share(byte[] message, boolean asPush) {
+        if (writtenBytes - knownSentBytes + message.length > SHARED_BYTES_MAX) {
+            return false;
+        }
+        link.setMessage(message);
+        order(asPush ? Mail.WRITE_PUSH : Mail.WRITE_MESSAGE);
+        writtenBytes += message.length;
+        return true;
+    }
+
+    @Override
+    public void flush() {
+        order(Mail.FLUSH);
+    }
+
+    @Override
+    public long unsentBytes() {
+        if (knownSentBytes != writtenBytes) {
+            knownSentBytes = remote.sentBytes();
+        }
+        return writtenBytes - knownSentBytes;
+    }
+
+    @Override
+    public long unsentBytesAtMost() {
+        long presumed = writtenBytes - knownSentBytes;
+        return presumed <= PRESUMED_BYTES_MAX ? presumed : unsentBytes();
+    }
+
+    @Override
+    public void awaitWritable() {
+        if (!awaitingWritable) {
+            awaitingWritable = true;
+            order(Mail.AWAIT_WRITABLE);
+        }
+    }
+
+    /** The answer to {@link #awaitWritable} has come. */
+    void writable() {
+        awaitingWritable = false;
+    }
+
+    @Override
+    public void setReading(boolean reading) {
+        order(reading ? Mail.START_READING : Mail.STOP_READING);
+    }
+
+    @Override
+    public void closeAfterWrites() {
+        order(Mail.CLOSE_AFTER_WRITES);
+    }
+
+    @Override
+    public void hangUp() {
+        order(Mail.HANG_UP);
+    }
+
+    /** Asks for the socket back. No other call may follow until the I/O loop has answered. */
+    void release() {
+        order(Mail.RELEASE);
+    }
+
+    private void order(int kind) {
+        link.orders().add(kind, slot);
+    }
+}
