@@ -3,7 +3,7 @@
 MVN = JAVA_HOME="$$(scripts/jdk25.sh)" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC $$MAVEN_OPTS" mvn -B -ntp
 
 .PHONY: build packages image test-packages test-kubernetes test test-hosts try-alerts sim demo clean bench bench-aof bench-tls bench-quick \
-	bench-throughput bench-memory \
+	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
 	bench-proportion bench-first-calls bench-console format
 
@@ -23,9 +23,9 @@ test-kubernetes: ## The manifests against Kubernetes's schemas, and a family sta
 	packaging/kubernetes/check.sh
 	packaging/kubernetes/test_family.py
 
-test: ## Installs the test tools that are missing, then runs every check and test.
+test: ## Installs the test tools that are missing, then runs every check and test. IO_THREADS=4: all sockets on I/O threads.
 	scripts/install-test-tools.sh
-	$(MVN) verify
+	$(MVN) verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
 
 test-hosts: ## A family on three hosts of its own, through cuts of 5, 30 and 90 seconds; root, 3 minutes on a quiet machine.
 	$(MVN) -q -Dquick -pl launcher -am verify -Dtest=none -Dit.test=ThreeHostsIT -Dvedette.hosts=yes \
@@ -60,6 +60,9 @@ bench-throughput: ## Ten commands, two sizes, three pipelines, against redis-ser
 
 bench-memory: ## Resident memory for the same data, against redis-server; 45 minutes. ARGS="--rounds 1 --only hashes".
 	bench/memory.py $(ARGS)
+
+bench-cores: ## CPU of each thread with io-threads, and what more cores allow; 10 minutes; writes docs/benchmarks/cores.md. ARGS=--short: 2.
+	bench/cores.py --write $(ARGS)
 
 bench-aof: bench/target/bench.jar ## What the append-only file costs, and how soon it is loaded, against redis-server; 15 minutes. ARGS="--only always".
 	bench/aof.py $(ARGS)

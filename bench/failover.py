@@ -197,8 +197,8 @@ class Family:
         self.directory = tempfile.mkdtemp(prefix="bench-failover-")
         self.nodes, self.sentinels, self.events = [], [], []
         ours = kind == "vedette"
-        server = os.path.join(servers.HOME, "bin", "vedette-server") if ours else "redis-server"
-        sentinel = os.path.join(servers.HOME, "bin", "vedette-sentinel") if ours else "redis-sentinel"
+        server = os.path.join(servers.HOME, "bin", "vedette-server") if ours else servers.PEER
+        sentinel = os.path.join(servers.HOME, "bin", "vedette-sentinel") if ours else servers.PEER
         cluster = []
         if ours and options.clustered:
             cluster = ["--cluster-config", self.cluster_file()]
@@ -210,7 +210,7 @@ class Family:
             watch = "sentinel monitor %s 127.0.0.1 %d 2\nsentinel down-after-milliseconds %s %d\n" % (
                 MASTER, self.nodes[0].port, MASTER, options.down_after)
             for number in range(3):
-                self.sentinels.append(Node(self, "sentinel%d" % number, sentinel, cluster, watch))
+                self.sentinels.append(Node(self, "sentinel%d" % number, sentinel, cluster if ours else ["--sentinel"], watch))
             self.settle(cluster)
             for number, node in enumerate(self.sentinels):
                 Listener(number, node.port, self.events)

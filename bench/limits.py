@@ -38,7 +38,7 @@ class Machine:
             os.environ["VEDETTE_JAVA_OPTS"] = "-XX:MaxRAM=%dm" % megabytes
             program = os.path.join(servers.HOME, "bin", "vedette-server")
         else:
-            program = "redis-server"
+            program = servers.PEER
         self.server = servers.Server(name, program, ("--warm-up", "no", *options) if name == "vedette" else options)
         self.name = name
         self.port = self.server.port
@@ -303,7 +303,7 @@ def main():
                 rows.append("| %d MB | %s | %s | %s | %s | %s | %d MB |" % (
                     megabytes, title, name, served, refused, afterwards, peak // MB))
                 print(rows[-1], flush=True)
-    if chosen.write:
+    if chosen.write and "PEER" not in os.environ:
         with open(os.path.join(servers.HOME, "docs", "benchmarks", "limits.md"), "w") as page:
             page.write(HEAD % datetime.date.today() + "\n".join(rows) + "\n")
 

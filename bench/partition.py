@@ -202,8 +202,9 @@ class Family:
         with open(config, "w") as file:
             file.write("\n".join(["port %d" % port, "bind %s 127.0.0.1" % address, "protected-mode no",
                                   "dir " + self.home(host), *lines, ""]))
-        program = "redis-" + what if self.kind == "redis" else os.path.join(servers.HOME, "bin", "vedette-" + what)
-        self.processes[host] = self.network.popen(host, [program, config, *arguments], self.home(host))
+        program = servers.PEER if self.kind == "redis" else os.path.join(servers.HOME, "bin", "vedette-" + what)
+        mode = ["--sentinel"] if self.kind == "redis" and what == "sentinel" else []
+        self.processes[host] = self.network.popen(host, [program, config, *mode, *arguments], self.home(host))
 
     def cluster(self, host):
         """The shipped cluster.xml with the sentinels' hosts in it."""
@@ -502,7 +503,7 @@ def main():
     cases, kinds = options.cases.split(","), options.kinds.split(",")
     if not set(cases) <= set(CASES) or not set(kinds) <= {"vedette", "clustered", "redis"}:
         parser.error("unknown case or kind")
-    demand(("redis-server", "redis-sentinel") if "redis" in kinds else ())
+    demand((servers.PEER,) if "redis" in kinds else ())
     end_when_told()
     found, faults = {}, []
     with Network(HOSTS) as network:

@@ -8,6 +8,7 @@ import tempfile
 import time
 
 HOME = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+PEER = os.environ.get("PEER", "redis-server")
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 PAGE_BYTES = os.sysconf("SC_PAGE_SIZE")
 REPLICATION_SECONDS_MAX = 120
@@ -109,7 +110,7 @@ def vedette(options=()):
 
 def redis(options=()):
     """What we compare with: PEER in the environment, or redis-server."""
-    return Server("redis", os.environ.get("PEER", "redis-server"), options)
+    return Server("redis", PEER, options)
 
 
 def both(options=()):

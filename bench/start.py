@@ -17,7 +17,7 @@ import report
 import servers
 
 HOME = servers.HOME
-SERVERS = [("redis-server", "redis-server"), ("vedette-server", os.path.join(HOME, "bin", "vedette-server"))]
+SERVERS = [("redis-server", servers.PEER), ("vedette-server", os.path.join(HOME, "bin", "vedette-server"))]
 IDLE_SECONDS = 30
 FIRST_PONG_SECONDS = 0.25
 
