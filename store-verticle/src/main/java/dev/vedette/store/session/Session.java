@@ -167,7 +167,8 @@ public final class Session {
 
     /** Number of channels, patterns and shard channels subscribed to. */
     public int subscriptions() {
-        return channels.size() + patterns.size() + shardChannels.size();
+        // Asked for every request: looking into three empty sets would touch six objects.
+        return subscribedBytes == 0 ? 0 : channels.size() + patterns.size() + shardChannels.size();
     }
 
     /** Whether in RESP2 only the pub/sub commands are allowed. */
