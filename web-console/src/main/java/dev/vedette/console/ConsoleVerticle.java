@@ -129,8 +129,7 @@ public final class ConsoleVerticle extends VerticleBase {
         return recorder.restore()
                 .compose(restored -> http.listen(api -> {
                     recorder.mount(api);
-                    OperatingRoutes.mount(
-                            api, vertx, options, tls, () -> cluster.view(System.currentTimeMillis()), calls);
+                    OperatingRoutes.mount(api, vertx, options, tls, cluster, calls);
                 }))
                 .compose(opened -> {
                     port = opened;

@@ -9,12 +9,11 @@ import dev.vedette.console.inspect.Delays;
 import dev.vedette.console.keys.Edits;
 import dev.vedette.console.keys.Keyspace;
 import dev.vedette.console.keys.Values;
-import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.operate.Operations;
 import dev.vedette.console.traffic.Traffic;
 import io.vertx.core.Vertx;
-import java.util.function.Supplier;
 
 /** Mounts the routes behind the pages for nodes, operations and keys. Reads are POSTs too: a key may not fit a URL. */
 final class OperatingRoutes {
@@ -25,13 +24,8 @@ final class OperatingRoutes {
     private OperatingRoutes() {}
 
     static void mount(
-            Api api,
-            Vertx vertx,
-            ConsoleOptions options,
-            ConsoleTls tls,
-            Supplier<ClusterView> cluster,
-            NodeCalls calls) {
-        Nodes nodes = new Nodes(vertx, options, tls, cluster, calls);
+            Api api, Vertx vertx, ConsoleOptions options, ConsoleTls tls, ClusterState cluster, NodeCalls calls) {
+        Nodes nodes = new Nodes(vertx, options, tls, () -> cluster.view(System.currentTimeMillis()), calls);
 
         Clients clients = new Clients(nodes);
         Delays delays = new Delays(nodes);
@@ -41,7 +35,8 @@ final class OperatingRoutes {
         api.post("/api/node/latency", Role.VIEWER, delays::latency);
         api.post("/api/node/config", Role.VIEWER, new Configuration(nodes)::compare);
 
-        Operations operations = new Operations(vertx, nodes);
+        Operations operations =
+                new Operations(vertx, nodes, (id, millis) -> cluster.paused(id, millis, System.currentTimeMillis()));
         api.post("/api/operations/rehearse", Role.OPERATOR, operations::rehearse);
         api.post("/api/operations/run", Role.OPERATOR, operations::run);
 

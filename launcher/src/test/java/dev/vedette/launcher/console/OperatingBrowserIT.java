@@ -192,9 +192,11 @@ class OperatingBrowserIT {
             run("CLIENT PAUSE 300000 WRITE");
             writer.send("SET", "paused", "1");
             assertEquals("0", ask(master, "EXISTS", "paused"));
+            browser.awaitText("#headline", "Writes are paused");
             rehearse("resume", master);
             run("CLIENT UNPAUSE");
             assertEquals("OK", writer.answer().text());
+            Eventually.match("the headline", () -> browser.text("#headline"), text -> !text.contains("paused"));
         }
         browser.click("[data-tab=persistence]");
         browser.awaitText("#snapshot", "dump.rdb");
@@ -207,7 +209,9 @@ class OperatingBrowserIT {
         look("persistence");
     }
 
+    /** Failovers come late, because they disconnect clients. */
     @Test
+    @Order(Order.DEFAULT + 1)
     void aReplicaIsTakenOutPutBackAndPromoted() throws Exception {
         rehearse("take-out", replica);
         run("CONFIG SET replica-announced no");
@@ -227,7 +231,7 @@ class OperatingBrowserIT {
         run("FAILOVER TO 127.0.0.1 " + replica);
 
         awaitMaster(replica);
-        assertEquals("300", ask(replica, "LLEN", "queue"));
+        Eventually.equal("its data", "300", () -> ask(replica, "LLEN", "queue"));
     }
 
     /** Sentinels take a while to notice a change. */
@@ -346,7 +350,7 @@ class OperatingBrowserIT {
     }
 
     @Test
-    @Order(Order.DEFAULT + 1)
+    @Order(Order.DEFAULT + 2)
     void anEditThatAFailoverOvertakesGoesNowhere() throws Exception {
         browser.go("keys/" + id(master) + "?key=queue");
         browser.click("[data-edit=delete]");
@@ -360,12 +364,12 @@ class OperatingBrowserIT {
         browser.click("#edit-save");
 
         browser.awaitText("#edit .failure", id(master));
-        assertEquals("1", ask(successor, "EXISTS", "queue"));
+        Eventually.equal("the key", "1", () -> ask(successor, "EXISTS", "queue"));
     }
 
     /** Last, because the sentinels never forget a replica. */
     @Test
-    @Order(Order.DEFAULT + 2)
+    @Order(Order.DEFAULT + 3)
     void aReplicaIsAdded(@TempDir Path home) throws Exception {
         try (Node newcomer = Node.server(Maker.REDIS, home)) {
             ask(newcomer.port(), "SET", "old", "data");

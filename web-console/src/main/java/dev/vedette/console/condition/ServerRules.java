@@ -74,7 +74,15 @@ final class ServerRules {
         for (NodeView master :
                 which(node -> node.role().equals("master") && node.replacedBy().isEmpty())) {
             String error = refusal(master);
-            if (!error.isEmpty()) {
+            if (error.equals(NodeView.PAUSED)) {
+                found.add(new Condition(
+                        Severity.WARN,
+                        "writes-paused",
+                        "Writes are paused",
+                        "An operator has paused writes at " + master.id() + ".",
+                        "Wait for the pause to end, or resume writes on the node's Operate tab.",
+                        List.of(master.id())));
+            } else if (!error.isEmpty()) {
                 found.add(new Condition(
                         Severity.ALERT,
                         "writes-refused",

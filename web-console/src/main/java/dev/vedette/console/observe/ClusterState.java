@@ -78,6 +78,7 @@ public final class ClusterState {
         String problem = "";
         String refusal = "";
         long refusedMillis;
+        long pausedUntilMillis;
         final Map<String, NodeView.Belief> beliefs = new HashMap<>();
         InfoFields info = InfoFields.EMPTY;
         final History history = new History();
@@ -92,6 +93,13 @@ public final class ClusterState {
         /** When it was last heard, or, if it never was, asked. */
         long lastSignMillis() {
             return seenMillis > 0 ? seenMillis : failedMillis;
+        }
+
+        String refusing(long nowMillis) {
+            if (nowMillis < pausedUntilMillis) {
+                return NodeView.PAUSED;
+            }
+            return nowMillis - refusedMillis <= REFUSING_MILLIS ? refusal : "";
         }
 
         boolean isSentinel() {
@@ -259,6 +267,14 @@ public final class ClusterState {
     public void switched(MasterSwitched news, long nowMillis) {
         masters.announced(
                 news.master(), NodeId.of(news.host(), Integer.toString(news.port())), news.epoch(), nowMillis);
+    }
+
+    /** Notes a pause of writes that this console ordered, which INFO does not show; 0 ends it. The longer of two holds. */
+    public void paused(String id, long forMillis, long nowMillis) {
+        Tracked node = nodes.get(id);
+        if (node != null) {
+            node.pausedUntilMillis = forMillis == 0 ? 0 : Math.max(node.pausedUntilMillis, nowMillis + forMillis);
+        }
     }
 
     /** Takes a sentinel's account of who belongs to a master. */
@@ -479,7 +495,7 @@ public final class ClusterState {
                 info.text("run_id"),
                 software(info),
                 node.isSentinel() ? beliefs(node) : List.of(),
-                nowMillis - node.refusedMillis <= REFUSING_MILLIS ? node.refusal : "",
+                node.refusing(nowMillis),
                 node.isSentinel() ? vote(node.id) : "",
                 info);
     }

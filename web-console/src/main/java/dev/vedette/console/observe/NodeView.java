@@ -52,6 +52,9 @@ public record NodeView(
         String vote,
         InfoFields info) {
 
+    /** The value of {@link #refusing} while writes are paused by this console. */
+    public static final String PAUSED = "PAUSED";
+
     public NodeView {
         beliefs = List.copyOf(beliefs);
     }

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -24,11 +25,14 @@ public final class Operations {
     private final Vertx vertx;
     private final Nodes nodes;
     private final Survey survey;
+    private final BiConsumer<String, Long> onPause;
 
     /** Servers rather than families, because a family without sentinels changes its name in a failover. */
     private final Set<String> busyServers = new HashSet<>();
 
-    public Operations(Vertx vertx, Nodes nodes) {
+    /** Tells {@code onPause} of each node whose writes it pauses, and for how many milliseconds; 0 when they resume. */
+    public Operations(Vertx vertx, Nodes nodes, BiConsumer<String, Long> onPause) {
+        this.onPause = onPause;
         this.vertx = vertx;
         this.nodes = nodes;
         this.survey = new Survey(nodes);
@@ -50,8 +54,17 @@ public final class Operations {
         busyServers.addAll(servers);
         return planned.compose(plan -> plan.isStopped() || !plan.fingerprint().equals(request.text("agreed"))
                         ? Future.succeededFuture(plan.toJson().put("changed", true))
-                        : new PlanRun(vertx, nodes, request).run(plan))
+                        : new PlanRun(vertx, nodes, request, this::notePause).run(plan))
                 .andThen(done -> servers.forEach(busyServers::remove));
+    }
+
+    private void notePause(Step.Send step) {
+        List<String> command = step.command();
+        if (command.equals(List.of("CLIENT", "UNPAUSE"))) {
+            onPause.accept(step.node(), 0L);
+        } else if (Collections.indexOfSubList(command, List.of("CLIENT", "PAUSE")) == 0) {
+            onPause.accept(step.node(), Long.parseLong(command.get(2)));
+        }
     }
 
     private FamilyGroup family(ApiRequest request) {

@@ -1,28 +1,34 @@
 package dev.vedette.console.operate;
 
 import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.Replies;
+import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.function.Consumer;
 
 /** Carries a plan out, step by step. It runs to its end whether or not the browser stays. */
 final class PlanRun {
 
     private static final long POLL_MILLIS = 50;
+    private static final int ATTEMPTS_MAX = 4;
 
     private final Vertx vertx;
     private final Nodes nodes;
     private final ApiRequest request;
+    private final Consumer<Step.Send> onAccepted;
     private final JsonArray results = new JsonArray();
     private boolean begun;
     private boolean aborted;
 
-    PlanRun(Vertx vertx, Nodes nodes, ApiRequest request) {
+    PlanRun(Vertx vertx, Nodes nodes, ApiRequest request, Consumer<Step.Send> onAccepted) {
+        this.onAccepted = onAccepted;
         this.vertx = vertx;
         this.nodes = nodes;
         this.request = request;
@@ -72,12 +78,19 @@ final class PlanRun {
         return (begun ? Future.<Void>succeededFuture() : recorded)
                 .compose(ready -> {
                     begun = true;
-                    return nodes.withAny(
-                                    step.node(),
-                                    node -> node.call(step.command()).map(node::unlessError))
+                    return deliver(step, step.isRepeatable() ? ATTEMPTS_MAX : 1)
+                            .onSuccess(reply -> onAccepted.accept(step))
                             .onFailure(cause -> request.audit(step.node(), step.command(), "failed"));
                 })
                 .map(reply -> Escapes.line(Replies.bytes(reply)));
+    }
+
+    /** Sentinels disconnect all clients of a node that they reconfigure, which can cut off a command of this very failover. */
+    private Future<Reply> deliver(Step.Send step, int attempts) {
+        return nodes.withAny(step.node(), node -> node.call(step.command()).map(node::unlessError))
+                .recover(cause -> attempts > 1 && cause instanceof Refusal refusal && refusal.status() == 502
+                        ? vertx.timer(POLL_MILLIS).compose(fired -> deliver(step, attempts - 1))
+                        : Future.failedFuture(cause));
     }
 
     /** A failed question counts as "not yet": nodes drop their clients when they change roles. */

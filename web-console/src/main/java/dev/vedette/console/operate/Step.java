@@ -21,6 +21,11 @@ sealed interface Step {
      * @param essential false if the plan goes on when it fails
      */
     record Send(String node, List<String> command, boolean essential) implements Step {
+        /** Whether it may be sent again when its reply was lost. */
+        boolean isRepeatable() {
+            return List.of("CONFIG", "CLIENT", "REPLICAOF").contains(command.getFirst());
+        }
+
         @Override
         public String text() {
             return CommandText.of(command);
