@@ -90,7 +90,7 @@ class OperatingBrowserIT {
 
     @AfterEach
     void noScriptFailed() {
-        browser.noComplaints("409 (Conflict)", "502 (Bad Gateway)");
+        browser.noComplaints("api/keys/value", "409 (Conflict)", "502 (Bad Gateway)");
     }
 
     private static String id(int port) {

@@ -103,10 +103,10 @@ final class FailoverChecks {
         } else if (able.isEmpty()) {
             Situation.Sentinel asked = family.sentinels().getFirst();
             plan.stop("Quorum", "%s answered: %s".formatted(asked.id(), asked.quorum()));
-        } else if (able.stream().noneMatch(sentinel -> sentinel.seesHealthy(target))) {
+        } else if (!able.stream().allMatch(sentinel -> sentinel.seesHealthy(target))) {
             plan.stop(
                     "Quorum",
-                    "The sentinels do not list %s as a healthy replica yet. They look every ten seconds."
+                    "Not all sentinels list %s as a healthy replica yet. They look every ten seconds."
                             .formatted(target));
         } else {
             plan.ok(

@@ -73,7 +73,7 @@ final class FailoverPlan {
 
     private void withSentinels() {
         Situation.Sentinel leader = family.sentinels().stream()
-                .filter(sentinel -> sentinel.hasQuorum() && sentinel.seesHealthy(target))
+                .filter(Situation.Sentinel::hasQuorum)
                 .max(Comparator.comparing(Situation.Sentinel::isVedette))
                 .orElseThrow();
         if (master.isVedette()
