@@ -162,6 +162,12 @@ final class Clients {
      */
     void accept(NetSocket socket, boolean unixSocket, @Nullable Encryption encryption) {
         AcceptPause.watch(socket, server.log);
+        if (!unixSocket && socket.remoteAddress() == null) {
+            // The peer reset the connection while it waited to be accepted.
+            socket.exceptionHandler(reset -> {});
+            socket.close();
+            return;
+        }
         NetSocketInternal internal = (NetSocketInternal) socket;
         String remote = unixSocket ? server.config.getString("unixsocket") + ":0" : text(socket.remoteAddress());
         String local = unixSocket ? server.config.getString("unixsocket") + ":0" : text(socket.localAddress());
