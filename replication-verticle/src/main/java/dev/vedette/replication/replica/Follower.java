@@ -32,6 +32,7 @@ public final class Follower {
     private long askedOffset = -1;
 
     private boolean loading;
+    private long connectedMillis;
     private long pauseTimer = -1;
 
     /** @param onLink told whether the link to the master works, each time that this changes */
@@ -157,6 +158,7 @@ public final class Follower {
 
     /** Connects, unless the store still loads for an earlier link: then the end of that load connects. */
     private void connect() {
+        connectedMillis = node.nowMillis();
         Follow to = master;
         if (to == null || loading) {
             return;
@@ -225,7 +227,7 @@ public final class Follower {
                     }
                     case SYNC -> {
                         node.log().log(WARNING, "I/O error trying to sync with MASTER: " + reason);
-                        reconnectIn(pauses.afterCutTransfer(), to, " after failure");
+                        reconnectIn(pauses.afterCutTransfer(node.nowMillis() - connectedMillis), to, " after failure");
                     }
                     case HANDSHAKE -> {
                         node.log().log(WARNING, "Failed to read response from the server: " + reason);
@@ -237,7 +239,9 @@ public final class Follower {
             }
             case MasterLink.Ending.Silent(LinkState during) ->
                 reconnectIn(
-                        during == LinkState.SYNC ? pauses.afterCutTransfer() : pauses.afterLostLink(),
+                        during == LinkState.SYNC
+                                ? pauses.afterCutTransfer(node.nowMillis() - connectedMillis)
+                                : pauses.afterLostLink(),
                         to,
                         " after failure");
             case MasterLink.Ending.UselessData(String line) -> refuse(line, pauses.afterUselessData());

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   what came to nothing                          pause in ms
  *   a connection or a handshake                   100, 200, ... 1,000: a master that comes back is found at once
- *   a working link, a transfer that was cut       0, then as above; from the eleventh transfer on growing to 60,000
+ *   a working link, a transfer that was cut       0, then as above; from the eleventh transfer on growing to four times
+ *                                                 its duration, 60,000 at most
  *   a data set that cannot be received or loaded  1,000, 2,000, ... 60,000: each costs the master a snapshot
  *   a master that is refused for being empty      1,000, 2,000, 4,000, 5,000
  * </pre>
@@ -43,10 +44,12 @@ final class RetryPauses {
         return failures == 0 ? first() : afterNoLink();
     }
 
-    /** A link broke, or fell silent, while the master's data set came. */
-    long afterCutTransfer() {
+    /** A link broke, or fell silent, while the master's data set came. A short try cost the master little: so is the pause. */
+    long afterCutTransfer(long triedMillis) {
         int beyond = ++cutTransfers - CUTS_PATIENT;
-        return beyond > 0 ? growing(LINK_MAX_MILLIS, beyond, DATA_MAX_MILLIS) : afterLostLink();
+        return beyond > 0
+                ? growing(LINK_MAX_MILLIS, beyond, Math.clamp(4 * triedMillis, LINK_MAX_MILLIS, DATA_MAX_MILLIS))
+                : afterLostLink();
     }
 
     private long first() {

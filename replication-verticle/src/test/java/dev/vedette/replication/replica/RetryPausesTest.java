@@ -46,10 +46,11 @@ class RetryPausesTest {
 
     @Test
     void transfersThatAreAlwaysCutAreAskedForLessOften() {
-        List<Long> first = next(10, pauses::afterCutTransfer);
+        List<Long> first = next(10, () -> pauses.afterCutTransfer(30_000));
         assertEquals(0, first.getFirst());
         assertEquals(1000, first.getLast());
-        assertEquals(List.of(2000L, 4000L, 8000L), next(3, pauses::afterCutTransfer));
+        assertEquals(List.of(2000L, 4000L, 8000L), next(3, () -> pauses.afterCutTransfer(30_000)));
+        assertEquals(1000, pauses.afterCutTransfer(100));
     }
 
     @Test
