@@ -1,30 +1,81 @@
 package dev.vedette.launcher.cluster;
 
+import com.hazelcast.cluster.Cluster;
+import com.hazelcast.cluster.ClusterState;
+import com.hazelcast.cluster.Member;
+import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
-import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The event bus's view of the Hazelcast cluster.
  *
- * <p>When parts of a cluster merge, the members of one part leave it one after the other. Vert.x cleans up after each, under
- * a lock, with operations that wait for members which have left as well; and Hazelcast announces the merge under the same
- * lock. The member that leads the merge would so stay outside for two minutes, until those operations are given up. They
- * succeed as soon as it has merged.
+ * <p>When two parts of a cluster merge, one is frozen, and its members leave it one by one to join the other. Vert.x would remove
+ * the subscriptions of each. Those operations wait for members that have left as well, and complete in the merged cluster, where
+ * they remove what the member has just registered again. So members that are moving still count as nodes of the bus, and only
+ * those that do not arrive are cleaned up after.
  */
+@SuppressWarnings(
+        "UnsynchronizedOverridesSynchronized") // Hazelcast announces a merge while a clean-up may hold the lock
 final class BusCluster extends HazelcastClusterManager {
+
+    private static final long MOVE_SECONDS_MAX = 30;
+
+    private final Cluster cluster;
+    /** By their names on the bus. */
+    private final Map<String, Member> moving = new ConcurrentHashMap<>();
 
     BusCluster(HazelcastInstance hazelcast) {
         super(hazelcast);
+        this.cluster = hazelcast.getCluster();
     }
 
-    /** Takes the lock only for the one event that Vert.x handles. */
     @Override
-    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // what this is for
-    public void stateChanged(LifecycleEvent event) {
-        if (event.getState() == LifecycleState.MERGED) {
-            super.stateChanged(event);
+    public List<String> getNodes() {
+        Set<String> nodes = new LinkedHashSet<>(super.getNodes());
+        nodes.addAll(moving.keySet());
+        return new ArrayList<>(nodes);
+    }
+
+    @Override
+    public void memberRemoved(MembershipEvent event) {
+        if (cluster.getClusterState() == ClusterState.FROZEN) {
+            expect(event.getMember());
+        } else if (!super.getNodes().contains(nameOf(event.getMember()))) {
+            super.memberRemoved(event);
         }
+    }
+
+    @Override
+    public void stateChanged(LifecycleEvent event) {
+        switch (event.getState()) {
+            case MERGING -> cluster.getMembers().forEach(this::expect);
+            case MERGED -> super.stateChanged(event);
+            default -> {}
+        }
+    }
+
+    private void expect(Member member) {
+        String name = nameOf(member);
+        moving.put(name, member);
+        CompletableFuture.delayedExecutor(MOVE_SECONDS_MAX, TimeUnit.SECONDS).execute(() -> {
+            if (moving.remove(name, member) && isActive()) {
+                memberRemoved(
+                        new MembershipEvent(cluster, member, MembershipEvent.MEMBER_REMOVED, cluster.getMembers()));
+            }
+        });
+    }
+
+    private static String nameOf(Member member) {
+        return String.valueOf(member.getAttribute(ClusterMember.BUS_NODE));
     }
 }
