@@ -514,13 +514,16 @@ public final class SortedSetValue extends PackableValue {
     /** How many bytes the tree takes for each element, at the usual two thirds of its leaves' places in use. */
     private static final long TREE_BYTES_PER_ELEMENT = 19;
 
+    /** A tree of one leaf, which has its full size from the start. */
+    private static final long TREE_BYTES_MIN = 880;
+
     @Override
     public long memoryBytes() {
         PackedScores small = packed;
         return 40
                 + (small != null
                         ? 24 + 16 + small.capacityBytes()
-                        : table().memoryBytes() + TREE_BYTES_PER_ELEMENT * table().size());
+                        : table().memoryBytes() + Math.max(TREE_BYTES_MIN, TREE_BYTES_PER_ELEMENT * table().size()));
     }
 
     // ------------------------------------------------------------------ in a cell
