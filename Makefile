@@ -58,7 +58,7 @@ bench: ## All that is compared with redis-server, two hours and a half; writes d
 bench-throughput: ## Ten commands, two sizes, three pipelines, against redis-server; 20 minutes.
 	bench/throughput.py
 
-bench-memory: ## Resident memory for the same data, against redis-server; 45 minutes. ARGS="--rounds 1 --only hashes".
+bench-memory: ## Resident memory for the same data, against redis-server; 50 minutes. ARGS="--rounds 1 --only hashes".
 	bench/memory.py $(ARGS)
 
 bench-cores: ## CPU of each thread with io-threads, and what more cores allow; 10 minutes; writes docs/benchmarks/cores.md. ARGS=--short: 2.

@@ -131,8 +131,8 @@ def instances(options, wanted):
             ours = []
             for _ in range(INSTANCES):
                 ours.append(stack.enter_context(servers.Server("vedette", program, ("--warm-up", options.warm_up))))
-                if len(ours) > 3:
-                    ours[-4].warmed_up()  # more at once would starve the compilers of a small machine
+                if len(ours) > 1:
+                    ours[-2].warmed_up()  # more at once would starve the compilers of a small machine
             for server in ours:
                 if "warm_up:failed" in server.warmed_up().command("INFO", "server"):
                     raise SystemExit("a warm-up failed")
