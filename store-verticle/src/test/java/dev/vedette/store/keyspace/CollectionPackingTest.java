@@ -76,6 +76,8 @@ class CollectionPackingTest {
     @CsvSource({"1, 3", "2, 12", "3, 40", "4, 200", "5, 1500"})
     void isIndistinguishableFromObjects(long seed, int keys) {
         Random random = new Random(seed);
+        // Apart, since how long a snapshot takes depends on the process's hash seed, and the commands must not.
+        Random pace = new Random(-seed);
         List<Cut> cuts = new ArrayList<>();
         int checkedCuts = 0;
         for (int step = 0; step < 12_000; step++) {
@@ -93,8 +95,8 @@ class CollectionPackingTest {
             }
             packed.writeBack();
             packed.defragment(System.nanoTime() + MINUTE_NANOS);
-            if (!cuts.isEmpty() && random.nextInt(60) == 0) {
-                int which = random.nextInt(cuts.size());
+            if (!cuts.isEmpty() && pace.nextInt(40) == 0) {
+                int which = pace.nextInt(cuts.size());
                 Cut cut = cuts.get(which);
                 boolean walked = cut.snapshot.walk(System.nanoTime());
                 if (!cut.reader.readOne() && walked) {
