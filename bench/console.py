@@ -15,7 +15,7 @@ import urllib.request
 
 import servers
 
-FAMILIES, REPLICAS, SENTINELS = 10, 4, 3
+REPLICAS, SENTINELS = 4, 3
 SETTLE_SECONDS = 6
 
 
@@ -53,9 +53,9 @@ def cpu_seconds(root):
     return ticks(root) / servers.TICKS_PER_SECOND
 
 
-def fleet(stack, folder):
+def fleet(stack, folder, families):
     """Answers the masters, all servers, and the port of a sentinel."""
-    masters = [stack.enter_context(servers.redis(["--repl-diskless-sync-delay", "0"])) for _ in range(FAMILIES)]
+    masters = [stack.enter_context(servers.redis(["--repl-diskless-sync-delay", "0"])) for _ in range(families)]
     replicas = [stack.enter_context(servers.redis(["--replicaof", "127.0.0.1", str(master.port)])) for master in masters * REPLICAS]
     for _ in range(SENTINELS):
         port = servers.free_port()
@@ -102,12 +102,13 @@ def write_for(seconds, lines):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seconds", type=int, default=30, help="for each view")
+    parser.add_argument("--families", type=int, default=10)
     parser.add_argument("views", nargs="*", default=["blank", "history", "overview", "charts", "charts/day", "info"])
     options = parser.parse_args()
     with contextlib.ExitStack() as stack:
         folder = stack.enter_context(tempfile.TemporaryDirectory())
         driver, session = browser(stack)
-        masters, nodes, sentinel = fleet(stack, folder)
+        masters, nodes, sentinel = fleet(stack, folder, options.families)
         write_history(folder, nodes)
         port = servers.free_port()
         url = f"http://127.0.0.1:{port}/"
