@@ -304,6 +304,12 @@ class ConsoleIT {
     }
 
     @Test
+    void aMalformedQueryIsTheCallersMistake() throws IOException {
+        assertEquals(
+                "HTTP/1.1 400 Bad Request", raw("GET /api/history?seconds=%zz HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+    }
+
+    @Test
     void aReadOnlyConsoleHasNoShell() throws Exception {
         console = deploy(new ConsoleOptions().withPort(0).withReadOnly(true));
 

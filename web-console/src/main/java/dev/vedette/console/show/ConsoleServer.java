@@ -163,6 +163,12 @@ public final class ConsoleServer {
             Api.refuse(context, 403, refusal);
             return;
         }
+        try {
+            context.request().params();
+        } catch (IllegalArgumentException brokenEscape) {
+            Api.refuse(context, 400, "The query is malformed.");
+            return;
+        }
 
         context.next();
     }
