@@ -7,6 +7,7 @@ import dev.vedette.launcher.nodes.Node;
 import dev.vedette.launcher.nodes.Servers;
 import dev.vedette.launcher.nodes.Talk;
 import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -241,6 +242,12 @@ class FiguresRedisIT {
                     compare(info(thereBehind, section), info(hereBehind, section));
                 }
                 compare(memory(there), memory(here));
+                for (Talk master : List.of(there, here)) {
+                    Eventually.equal(
+                            "the replica's last command",
+                            "replconf",
+                            () -> String.valueOf(client(master, "replica").get("cmd")));
+                }
                 compare(client(there, "replica"), client(here, "replica"));
                 compare(client(thereBehind, "master"), client(hereBehind, "master"));
             }

@@ -17,6 +17,7 @@ public final class ClientBytes {
     private final ClientRegistry clients;
     private final Clock clock;
     private long total;
+    private long trackedOutput;
     private long measuredMillis;
 
     ClientBytes(ClientRegistry clients, Clock clock) {
@@ -37,9 +38,20 @@ public final class ClientBytes {
                 + (session.tracking == null ? 0 : session.tracking.heldBytes());
     }
 
+    private static long trackedOutputOf(Session session) {
+        return session.tracking == null
+                ? 0
+                : session.replies().heldBytes() + session.connection().heldOutputBytes();
+    }
+
     /** What all clients hold together. */
     long total() {
         return total;
+    }
+
+    /** The part of {@link #total} that is output for clients that track keys. */
+    long trackedOutput() {
+        return trackedOutput;
     }
 
     /** The wall-clock milliseconds of the last {@link #measure}. */
@@ -49,16 +61,18 @@ public final class ClientBytes {
 
     /** Looks at all clients. */
     void measure() {
-        long sum = 0;
+        total = 0;
+        trackedOutput = 0;
         long now = clock.nowMillis();
         for (Session session : clients.all()) {
             if (now - session.lastInteractionMillis > PEAK_MILLIS) {
                 session.replies().forgetPeak();
             }
             session.countedBytes = of(session);
-            sum += session.countedBytes;
+            session.countedTrackedBytes = trackedOutputOf(session);
+            total += session.countedBytes;
+            trackedOutput += session.countedTrackedBytes;
         }
-        total = sum;
         measuredMillis = now;
     }
 
@@ -66,5 +80,8 @@ public final class ClientBytes {
     void count(Session session, long bytes) {
         total += bytes - session.countedBytes;
         session.countedBytes = bytes;
+        long trackedNow = Math.min(bytes, trackedOutputOf(session));
+        trackedOutput += trackedNow - session.countedTrackedBytes;
+        session.countedTrackedBytes = trackedNow;
     }
 }

@@ -54,7 +54,8 @@ public final class MemoryUse {
 
     /**
      * By how many bytes what is in use exceeds a limit; 0 when it does not. What waits for replicas beyond the backlog
-     * does not count: each key that goes is told to them, so that letting keys go for it would make it grow.
+     * does not count: each key that goes is told to them, so that letting keys go for it would make it grow. Nor does
+     * output for clients that track keys, for the same reason.
      */
     public long excessBytes(long limit) {
         if (usedBytes() <= limit) {
@@ -64,7 +65,7 @@ public final class MemoryUse {
             // No key shall go for buffers that have been emptied meanwhile.
             clients.measure();
         }
-        return Math.max(0, usedBytes() - notCountedBytes() - limit);
+        return Math.max(0, usedBytes() - notCountedBytes() - clients.trackedOutput() - limit);
     }
 
     /** mem_not_counted_for_evict: what is in use and does not count for maxmemory. */

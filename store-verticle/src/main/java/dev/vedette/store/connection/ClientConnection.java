@@ -938,7 +938,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
 
     @Override
     public long heldOutputBytes() {
-        return underWay() + piecesBytes;
+        return handedOver ? 0 : underWay() + piecesBytes; // a replica's bytes are the backlog's, and counted there
     }
 
     @Override

@@ -73,6 +73,8 @@ public final class Session {
     public long subscribedBytes;
     /** What it held when it was last measured. */
     public long countedBytes;
+    /** The part of that which was output, if it tracks keys. */
+    public long countedTrackedBytes;
 
     /** Commands queued since MULTI, or null outside of a transaction. */
     public @Nullable List<Args> transaction;

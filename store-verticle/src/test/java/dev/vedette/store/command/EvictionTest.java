@@ -9,6 +9,8 @@ import dev.vedette.store.MemoryServer;
 import dev.vedette.wire.bus.ToStore.BacklogState;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +65,28 @@ class EvictionTest {
             last = client.command("SET", "more:" + i, VALUE);
         }
         assertEquals(OOM, last);
+    }
+
+    @Test
+    void invalidationsOfEvictedKeysCostNoFurtherKeys() {
+        List<MemoryClient> tracking = Stream.generate(server::client).limit(10).toList();
+        for (MemoryClient reader : tracking) {
+            reader.command("HELLO", "3");
+            reader.command("CLIENT", "TRACKING", "on");
+        }
+        for (int i = 0; i < 300; i++) {
+            String key = i + VALUE;
+            client.command("SET", key, "x");
+            tracking.forEach(reader -> reader.command("GET", key));
+        }
+        limitTo("allkeys-lru", -40_000);
+        for (int round = 0; round < 3; round++) {
+            server.advance(100);
+            tracking.forEach(MemoryClient::all);
+            server.state.clientMemory.measure();
+            client.command("PING");
+        }
+        assertTrue(size() > 250 && size() < 300, () -> size() + " keys are left");
     }
 
     @Test
