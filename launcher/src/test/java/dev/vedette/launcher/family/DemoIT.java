@@ -87,7 +87,7 @@ class DemoIT {
     @Test
     void aKilledMasterIsReplacedAndComesBackAsAReplica() throws Exception {
         FamilyPlan plan = plan();
-        try (RunningProgram demo = demo(plan)) {
+        try (RunningProgram demo = demo(plan, "--down-after", "8000")) { // a busy master is not to be replaced
             awaitReady(demo);
             int master = plan.masterPort();
             // WAIT is about what the same connection has written.

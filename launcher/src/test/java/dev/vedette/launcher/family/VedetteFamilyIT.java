@@ -30,7 +30,8 @@ class VedetteFamilyIT {
 
     @Test
     void failsOverAndIsTakenUpAgain() throws Exception {
-        FamilyPlan plan = FamilyPlan.onFreePorts(directory, 2, 3);
+        FamilyPlan free = FamilyPlan.onFreePorts(directory, 2, 3);
+        FamilyPlan plan = new FamilyPlan(directory, free.masterPort(), 2, free.sentinelPort(), 3, 0, 5000);
         Node old = plan.servers().getFirst();
         Node successor;
         try (VedetteFamily family = VedetteFamily.start(plan)) {
