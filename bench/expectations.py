@@ -19,7 +19,7 @@ SENTENCES = (
     " sixty-four in a pipeline {Throughput and CPU/P=64: mean throughput/ratio} times as fast.",
     "Latencies are like Redis's in the middle and worse at the edge: the slowest hundredth of requests takes"
     " {Latency at half of the maximum rate/p99 steady/ratio} times as long.",
-    "Five million short strings take {Resident memory/5,000,000 keys, values of 3 bytes/ratio} of Redis's memory, but an"
+    "A million short strings take {Resident memory/1,000,000 keys, values of 3 bytes/ratio} of Redis's memory, since an"
     " empty server takes {Resident memory/an empty server/ours} MB; above that, 100,000 small hashes take"
     " {Resident memory/100,000 hashes of 10 fields/ratio} of what they take there.",
     "When a master dies, clients write again after {Failovers/kill: death to first write/ours} ms (Redis:"
