@@ -42,9 +42,7 @@ record MemoryFigures(
         MemoryUse memory = server.memory;
         long replication = memory.replicationBytes();
         long retained = memory.retainedBytes();
-        long backlog = server.replication.replicas().isEmpty()
-                ? replication - retained
-                : Math.min(replication - retained, server.config.getLong("repl-backlog-size"));
+        long backlog = Math.min(replication - retained, server.config.getLong("repl-backlog-size"));
         long onHeap = memory.usedBytes() - server.keyspace.cellBytes() - replication;
         return new MemoryFigures(
                 memory.usedBytes(),
