@@ -26,11 +26,21 @@ final class Reconciliation {
         Master master = before;
         for (int i = 0; i < master.replicas().size(); i++) {
             Replica replica = master.replicas().at(i);
-            if (replica.node().infoMs() != NEVER && replica.node().link().connected()) {
+            if (isInfoCurrent(replica.node())) {
                 master = replica(t, master, replica);
             }
         }
         return master;
+    }
+
+    /**
+     * Whether the last INFO came over the connection that is open now. Another sentinel's order closes ours, so what was heard
+     * over an earlier one may have been put right already.
+     */
+    private static boolean isInfoCurrent(DataNode node) {
+        return node.link().connected()
+                && node.infoMs() != NEVER
+                && node.infoMs() > node.link().commandSinceMs();
     }
 
     static Master replica(Turn t, Master master, Replica replica) {

@@ -13,6 +13,7 @@ import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Event.Setting;
 import dev.vedette.sentinel.decide.Failover;
 import dev.vedette.sentinel.decide.Hello;
+import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Persisted;
@@ -355,6 +356,28 @@ class TrapsTest {
                         .flatMap(sentinel -> cluster.said(sentinel.name(), backMs).stream())
                         .filter(line -> line.startsWith("+convert-to-slave"))
                         .count());
+    }
+
+    @Test
+    void whatANodeSaidOverAnEarlierConnectionIsNoReasonForAnOrder() {
+        Cluster cluster = Cluster.of(1, 1, 1, 60_000).start();
+        SimSentinel sentinel = cluster.sentinel(1);
+        LinkId.ToNode replica = new LinkId.ToNode(GROUP, cluster.node(6380).address);
+        LinkId.ToNode master = new LinkId.ToNode(GROUP, master());
+        Info asMaster = cluster.node(6379).info();
+        cluster.node(6380).pause();
+        cluster.run(100);
+        sentinel.feed(m -> new Event.InfoArrived(m, replica, asMaster));
+        cluster.run(100);
+        // Another sentinel has put it right, and closed all connections by that.
+        sentinel.feed(m -> new Event.LinkDown(m, replica, LinkId.Channel.COMMAND, "closed", false));
+        sentinel.feed(m -> new Event.LinkUp(m, replica, LinkId.Channel.COMMAND));
+        cluster.run(9000);
+        sentinel.feed(m -> new Event.InfoArrived(m, master, asMaster));
+        assertFalse(cluster.world.transcript().contains("+convert-to-slave"));
+
+        sentinel.feed(m -> new Event.InfoArrived(m, replica, asMaster));
+        assertEquals(1, effects(sentinel, Effect.SlaveOf.class).size(), "said again, it counts");
     }
 
     @Test
