@@ -85,7 +85,9 @@ public record SentinelConfig(
 
     /** Addresses to listen on, {@code -} before one that may be missing, {@code *} and {@code ::*} for all. */
     public List<String> bind() {
-        return directives.getOrDefault("bind", List.of("*", "-::*"));
+        return directives.getOrDefault("bind", List.of("*", "-::*")).stream()
+                .filter(address -> !address.isEmpty())
+                .toList();
     }
 
     /** Path of the log as given, empty for standard output; relative to {@link #directory()}. */

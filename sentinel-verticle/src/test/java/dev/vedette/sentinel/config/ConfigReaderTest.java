@@ -47,6 +47,11 @@ class ConfigReaderTest {
     }
 
     @Test
+    void anEmptyBindIsNoAddressAndNotAllOfThem() {
+        assertEquals(List.of(), read("bind \"\"\n", "").bind());
+    }
+
+    @Test
     void linesOfAMasterMayStandBeforeItsMonitorLine() throws Exception {
         Path script = Files.createFile(directory.resolve("notify.sh"));
         assertTrue(script.toFile().setExecutable(true));
