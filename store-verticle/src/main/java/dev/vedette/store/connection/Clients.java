@@ -53,15 +53,15 @@ final class Clients {
     private byte @Nullable [] replyArray;
     private @Nullable Lookahead lookahead = new Lookahead();
     private byte[] scratch = new byte[SCRATCH_BYTES];
-    private List<ClientConnection> toFlush = new ArrayList<>();
-    private List<ClientConnection> flushing = new ArrayList<>();
+    private List<ClientOutput> toFlush = new ArrayList<>();
+    private List<ClientOutput> flushing = new ArrayList<>();
     private final BooleanSupplier changesUnderWay;
     /** Those whose replies wait until the changes under way are with the replicas' sockets. */
-    private List<ClientConnection> behindChanges = new ArrayList<>();
+    private List<ClientOutput> behindChanges = new ArrayList<>();
 
-    private List<ClientConnection> changesGone = new ArrayList<>();
+    private List<ClientOutput> changesGone = new ArrayList<>();
     /** Those whose replies wait for the disk. */
-    private List<ClientConnection> behindDisk = new ArrayList<>();
+    private List<ClientOutput> behindDisk = new ArrayList<>();
 
     private final Runnable flushAll = this::flushAll;
     private final Runnable flushBehind = this::flushBehind;
@@ -185,11 +185,10 @@ final class Clients {
         if (!unixSocket) {
             KeepAlive.set(channel, server.config.getInt("tcp-keepalive"));
         }
-        ClientConnection connection = new ClientConnection(this, socket, remote, local);
-        Session session = new Session(server.clients.nextId(), connection, server.tick());
+        ClientConnection connection = ClientConnection.open(this, socket, remote, local);
+        Session session = connection.session();
         session.unixSocket = unixSocket;
         users.greet(session);
-        connection.begin(session);
         server.clients.add(session);
         server.stats.connectionsReceived++;
         channel.pipeline().addFirst("resp", connection);
@@ -251,19 +250,19 @@ final class Clients {
 
     // ------------------------------------------------------------------ the end of a turn
 
-    void flushLater(ClientConnection connection) {
+    void flushLater(ClientOutput output) {
         if (mustFollowChanges()) {
-            behindChanges.add(connection);
+            behindChanges.add(output);
             return;
         }
         if (toFlush.isEmpty()) {
             loop.execute(flushAll);
         }
-        toFlush.add(connection);
+        toFlush.add(output);
     }
 
     private void flushAll() {
-        List<ClientConnection> now = toFlush;
+        List<ClientOutput> now = toFlush;
         toFlush = flushing;
         flushing = now;
         if (mustFollowChanges()) {
@@ -299,7 +298,7 @@ final class Clients {
         flush(changesGone);
     }
 
-    private static void flush(List<ClientConnection> now) {
+    private static void flush(List<ClientOutput> now) {
         for (int i = 0; i < now.size(); i++) {
             now.get(i).flush();
         }
@@ -314,9 +313,9 @@ final class Clients {
         return server.appendOnly.progress.holds(Math.min(client.writeOffset, end), Math.min(client.changedOffset, end));
     }
 
-    /** That connection is told by {@link ClientConnection#diskHasIt} when it needs to wait no longer. */
-    void followDisk(ClientConnection connection) {
-        behindDisk.add(connection);
+    /** That output is told by {@link ClientOutput#diskHasIt} when it needs to wait no longer. */
+    void followDisk(ClientOutput output) {
+        behindDisk.add(output);
         if (behindDisk.size() % TOGETHER == 0
                 && server.replication.replicas().isEmpty()
                 && server.appendOnly.progress.hasten()) {
@@ -338,13 +337,13 @@ final class Clients {
 
     private void answerBehindDisk() {
         if (!behindDisk.isEmpty()) {
-            List<ClientConnection> waiting = behindDisk;
+            List<ClientOutput> waiting = behindDisk;
             behindDisk = new ArrayList<>();
-            for (ClientConnection connection : waiting) {
-                if (mustFollowDisk(connection.session())) {
-                    behindDisk.add(connection);
+            for (ClientOutput output : waiting) {
+                if (mustFollowDisk(output.client())) {
+                    behindDisk.add(output);
                 } else {
-                    connection.diskHasIt();
+                    output.diskHasIt();
                 }
             }
         }
