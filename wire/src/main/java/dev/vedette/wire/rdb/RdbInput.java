@@ -1,0 +1,367 @@
+package dev.vedette.wire.rdb;
+
+import static dev.vedette.wire.rdb.RdbFormat.*;
+
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
+/** The bytes of a dump as numbers, lengths and strings, with their checksum. {@link RdbReader} knows what they mean. */
+final class RdbInput {
+
+    /** The longest string whose length takes two bytes. */
+    private static final int SHORT_STRING_BYTES_MAX = (1 << 14) - 1;
+
+    static final long STRING_BYTES_MAX = Integer.MAX_VALUE - 64;
+    private static final VarHandle LONG_LE =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONG_BE = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle INT_LE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle INT_BE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final byte[] EMPTY = {};
+
+    private final RdbSource source;
+    private final boolean verifyChecksum;
+    private final byte[] buffer;
+    private int at;
+    private int limit;
+    // Offset in the dump of buffer[0].
+    private long bufferOffset;
+    // Bytes of the buffer before this one are in the checksum (and in the capture) already.
+    private int accounted;
+    private long crc;
+    private boolean capturing;
+    // Holds one decompressed string.
+    private byte[] unpacked = EMPTY;
+    private byte[] captured = EMPTY;
+    private int capturedBytes;
+
+    RdbInput(RdbSource source, boolean verifyChecksum, byte[] buffer, int limit) {
+        this.source = source;
+        this.verifyChecksum = verifyChecksum;
+        this.buffer = buffer;
+        this.limit = limit;
+    }
+
+    long position() {
+        return bufferOffset + at;
+    }
+
+    byte[] leftover() {
+        return Arrays.copyOfRange(buffer, at, limit);
+    }
+
+    /** Reads a checksum, and compares it with that of all bytes before. */
+    void checksum() throws IOException {
+        account();
+        long expected = crc;
+        long footerOffset = position();
+        long told = longLittleEndian();
+        if (verifyChecksum && told != 0 && told != expected) {
+            throw new RdbFormatException(
+                    RdbFormatException.Kind.CHECKSUM,
+                    footerOffset,
+                    "Wrong RDB checksum expected: (" + Long.toHexString(expected) + ") but got ("
+                            + Long.toHexString(told) + "). Aborting now.");
+        }
+    }
+
+    // ---- Keys with a string, without a copy ----------------------------------------------------------------------
+
+    /** A string that is in the buffer whole, as nearly all are. False, and nothing is consumed, for any other. */
+    boolean stringInPlace(RdbMeta meta, RdbVisitor visitor) throws IOException {
+        int keyLength = shortLength(at);
+        int keyFrom = at + shortLengthBytes(at);
+        if (keyLength < 0 || keyLength > limit - keyFrom) {
+            return false;
+        }
+        int told = keyFrom + keyLength;
+        if (told < limit && (buffer[told] & 0xff) == (LENGTH_ENCODED | STRING_LZF)) {
+            return compressedInPlace(keyFrom, keyLength, told + 1, meta, visitor);
+        }
+        int length = shortLength(told);
+        int from = told + shortLengthBytes(told);
+        if (length < 0 || length > limit - from) {
+            return false;
+        }
+        at = from + length;
+        visitor.string(buffer, keyFrom, keyLength, buffer, from, length, meta);
+        return true;
+    }
+
+    private boolean compressedInPlace(int keyFrom, int keyLength, int told, RdbMeta meta, RdbVisitor visitor)
+            throws IOException {
+        int packedLength = shortLength(told);
+        int toldWhole = told + shortLengthBytes(told);
+        int length = packedLength < 0 ? -1 : shortLength(toldWhole);
+        int from = toldWhole + shortLengthBytes(toldWhole);
+        if (length < 0 || packedLength > limit - from) {
+            return false;
+        }
+        if (unpacked.length < length) {
+            unpacked = new byte[SHORT_STRING_BYTES_MAX];
+        }
+        if (!Lzf.decompress(buffer, from, from + packedLength, unpacked, length)) {
+            return false;
+        }
+        at = from + packedLength;
+        visitor.string(buffer, keyFrom, keyLength, unpacked, 0, length, meta);
+        return true;
+    }
+
+    /** How many bytes {@link #shortLength} looked at; small lengths may take two, too. */
+    private int shortLengthBytes(int from) {
+        return from < limit && (buffer[from] & LENGTH_14_BIT) != 0 ? 2 : 1;
+    }
+
+    /** A length of one or two bytes that is in the buffer, or -1. */
+    private int shortLength(int from) {
+        if (limit - from < 2) {
+            return -1;
+        }
+        int first = buffer[from] & 0xff;
+        return switch (first & LENGTH_ENCODED) {
+            case 0 -> first;
+            case LENGTH_14_BIT -> ((first & 0x3f) << 8) | (buffer[from + 1] & 0xff);
+            default -> -1;
+        };
+    }
+
+    // ---- Lengths and strings -------------------------------------------------------------------------------------
+
+    /** A length in any of its four forms, as an unsigned number of 64 bits. */
+    long count64() throws IOException {
+        int first = unsignedByte();
+        return switch (first & LENGTH_ENCODED) {
+            case 0 -> first;
+            case LENGTH_14_BIT -> fourteenBits(first);
+            case LENGTH_32_BIT -> longLength(first);
+            default -> throw corrupt("a length, not an encoded string");
+        };
+    }
+
+    private int fourteenBits(int first) throws IOException {
+        return ((first & 0x3f) << 8) | unsignedByte();
+    }
+
+    private long longLength(int first) throws IOException {
+        if (first == LENGTH_32_BIT) {
+            return intBigEndian() & 0xffff_ffffL;
+        } else if (first == LENGTH_64_BIT) {
+            return longBigEndian();
+        }
+        throw corrupt("Unknown length encoding " + first + " in rdbLoadLen()");
+    }
+
+    long count(String what) throws IOException {
+        long count = count64();
+        if (count < 0) {
+            throw corrupt(what + ", not " + Long.toUnsignedString(count));
+        }
+        return count;
+    }
+
+    int smallCount(String what) throws IOException {
+        long count = count(what);
+        if (count > Integer.MAX_VALUE) {
+            throw corrupt(what + ", not " + count);
+        }
+        return (int) count;
+    }
+
+    private int stringLength(long length) throws RdbFormatException {
+        if (length < 0 || length > STRING_BYTES_MAX) {
+            throw corrupt("a string of at most " + STRING_BYTES_MAX + " bytes, not " + Long.toUnsignedString(length));
+        }
+        return (int) length;
+    }
+
+    byte[] string() throws IOException {
+        int first = unsignedByte();
+        return switch (first & LENGTH_ENCODED) {
+            case 0 -> exactly(first);
+            case LENGTH_14_BIT -> exactly(fourteenBits(first));
+            case LENGTH_32_BIT -> exactly(stringLength(longLength(first)));
+            default ->
+                switch (first & 0x3f) {
+                    case STRING_INT8 -> PackedBlob.decimal((byte) unsignedByte());
+                    case STRING_INT16 -> PackedBlob.decimal((short) (unsignedByte() | (unsignedByte() << 8)));
+                    case STRING_INT32 -> PackedBlob.decimal(intLittleEndian());
+                    case STRING_LZF -> lzf();
+                    default -> throw corrupt("Unknown RDB string encoding type " + (first & 0x3f));
+                };
+        };
+    }
+
+    private byte[] lzf() throws IOException {
+        int packedLength = stringLength(count64());
+        int length = stringLength(count64());
+        byte[] packed = exactly(packedLength);
+        if (length > (long) packed.length * Lzf.EXPANSION_MAX) {
+            throw corrupt("Invalid LZF compressed string");
+        }
+        byte[] whole = new byte[length];
+        if (!Lzf.decompress(packed, whole)) {
+            throw corrupt("Invalid LZF compressed string");
+        }
+        return whole;
+    }
+
+    void skipString() throws IOException {
+        int first = unsignedByte();
+        switch (first & LENGTH_ENCODED) {
+            case 0 -> skip(first);
+            case LENGTH_14_BIT -> skip(fourteenBits(first));
+            case LENGTH_32_BIT -> skip(stringLength(longLength(first)));
+            default -> {
+                switch (first & 0x3f) {
+                    case STRING_INT8 -> skip(1);
+                    case STRING_INT16 -> skip(2);
+                    case STRING_INT32 -> skip(4);
+                    case STRING_LZF -> {
+                        int packedLength = stringLength(count64());
+                        stringLength(count64());
+                        skip(packedLength);
+                    }
+                    default -> throw corrupt("Unknown RDB string encoding type " + (first & 0x3f));
+                }
+            }
+        }
+    }
+
+    // ---- Bytes ---------------------------------------------------------------------------------------------------
+
+    RdbFormatException corrupt(String expectation) {
+        return RdbFormatException.corruptAt(position(), expectation);
+    }
+
+    private void account() throws RdbFormatException {
+        int fresh = at - accounted;
+        if (fresh == 0) {
+            return;
+        }
+        if (verifyChecksum) {
+            crc = Crc64.update(crc, buffer, accounted, fresh);
+        }
+        if (capturing) {
+            if (fresh > STRING_BYTES_MAX - capturedBytes) {
+                throw corrupt("a value of at most " + STRING_BYTES_MAX + " bytes");
+            }
+            if (fresh > captured.length - capturedBytes) {
+                long doubled = Math.min(2L * captured.length, STRING_BYTES_MAX);
+                captured = Arrays.copyOf(captured, (int) Math.max(doubled, capturedBytes + fresh));
+            }
+            System.arraycopy(buffer, accounted, captured, capturedBytes, fresh);
+            capturedBytes += fresh;
+        }
+        accounted = at;
+    }
+
+    void startCapture() throws RdbFormatException {
+        account();
+        capturing = true;
+        capturedBytes = 0;
+    }
+
+    byte[] endCapture() throws RdbFormatException {
+        account();
+        capturing = false;
+        byte[] whole = captured.length == capturedBytes ? captured : Arrays.copyOf(captured, capturedBytes);
+        captured = EMPTY;
+        return whole;
+    }
+
+    /** Gets more bytes once all of the buffer was consumed. */
+    private void refill() throws IOException {
+        account();
+        bufferOffset += at;
+        at = 0;
+        accounted = 0;
+        limit = 0;
+        int got = source.fill(buffer, 0, buffer.length);
+        if (got < 0) {
+            throw new RdbFormatException(
+                    RdbFormatException.Kind.UNEXPECTED_EOF,
+                    bufferOffset,
+                    "Internal error in RDB reading offset " + bufferOffset + " -> Unexpected EOF reading RDB file");
+        }
+        if (got == 0) {
+            throw new IOException("the source of a dump gave no bytes and did not end");
+        }
+        limit = got;
+    }
+
+    int unsignedByte() throws IOException {
+        if (at == limit) {
+            refill();
+        }
+        return buffer[at++] & 0xff;
+    }
+
+    byte[] exactly(int length) throws IOException {
+        if (length <= limit - at) {
+            byte[] bytes = Arrays.copyOfRange(buffer, at, at + length);
+            at += length;
+            return bytes;
+        }
+        byte[] bytes = new byte[Math.min(length, RdbReader.ALLOCATE_UNSEEN_BYTES_MAX)];
+        int got = 0;
+        while (got < length) {
+            if (at == limit) {
+                refill();
+            }
+            if (got == bytes.length) {
+                bytes = Arrays.copyOf(bytes, (int) Math.min(length, 2L * bytes.length));
+            }
+            int taken = Math.min(bytes.length - got, limit - at);
+            System.arraycopy(buffer, at, bytes, got, taken);
+            at += taken;
+            got += taken;
+        }
+        return bytes;
+    }
+
+    void skip(int length) throws IOException {
+        int left = length;
+        while (left > limit - at) {
+            left -= limit - at;
+            at = limit;
+            refill();
+        }
+        at += left;
+    }
+
+    int intLittleEndian() throws IOException {
+        if (limit - at >= 4) {
+            at += 4;
+            return (int) INT_LE.get(buffer, at - 4);
+        }
+        return (int) INT_LE.get(exactly(4), 0);
+    }
+
+    private int intBigEndian() throws IOException {
+        if (limit - at >= 4) {
+            at += 4;
+            return (int) INT_BE.get(buffer, at - 4);
+        }
+        return (int) INT_BE.get(exactly(4), 0);
+    }
+
+    long longLittleEndian() throws IOException {
+        if (limit - at >= 8) {
+            at += 8;
+            return (long) LONG_LE.get(buffer, at - 8);
+        }
+        return (long) LONG_LE.get(exactly(8), 0);
+    }
+
+    long longBigEndian() throws IOException {
+        if (limit - at >= 8) {
+            at += 8;
+            return (long) LONG_BE.get(buffer, at - 8);
+        }
+        return (long) LONG_BE.get(exactly(8), 0);
+    }
+}
