@@ -329,6 +329,11 @@ public final class CommandCommands {
             }
             pairs.text("deprecated_since", syntax.replacedSince);
             pairs.text("replaced_by", syntax.replacedBy);
+            List<CommandHistory.Change> history = CommandHistory.of(command.fullName());
+            if (!history.isEmpty()) {
+                pairs.name("history");
+                history(out, history);
+            }
             if (!syntax.arguments.isEmpty()) {
                 pairs.name("arguments");
                 arguments(out, syntax.arguments);
@@ -338,6 +343,15 @@ public final class CommandCommands {
                 docs(out, command.subcommands().values());
             }
             pairs.close();
+        }
+    }
+
+    private static void history(Replies out, List<CommandHistory.Change> changes) {
+        out.set(changes.size());
+        for (CommandHistory.Change change : changes) {
+            out.array(2);
+            out.bulk(change.version());
+            out.bulk(change.text());
         }
     }
 

@@ -78,18 +78,21 @@ final class CommandSyntax {
 
     private static Map<String, CommandSyntax> read() {
         Map<String, CommandSyntax> read = new HashMap<>();
-        try (InputStream file = Objects.requireNonNull(CommandSyntax.class.getResourceAsStream(FILE), FILE);
+        for (String line : rowsOf(FILE)) {
+            int end = (line + " ").indexOf(' ');
+            read.put(line.substring(0, end), new CommandSyntax(line.substring(end)));
+        }
+        return read;
+    }
+
+    /** The lines of a table in this package, without its comments. */
+    static List<String> rowsOf(String name) {
+        try (InputStream file = Objects.requireNonNull(CommandSyntax.class.getResourceAsStream(name), name);
                 BufferedReader lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.US_ASCII))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (!line.startsWith("#")) {
-                    int end = (line + " ").indexOf(' ');
-                    read.put(line.substring(0, end), new CommandSyntax(line.substring(end)));
-                }
-            }
+            return lines.lines().filter(line -> !line.startsWith("#")).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return read;
     }
 
     // ------------------------------------------------------------------ reading

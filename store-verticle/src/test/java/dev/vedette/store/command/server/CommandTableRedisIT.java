@@ -34,7 +34,8 @@ class CommandTableRedisIT {
 
     private static final int SUBCOMMANDS = 9;
     /** What is the same in COMMAND DOCS; the texts are our own. */
-    private static final List<String> FACTS = List.of("since", "group", "doc_flags", "deprecated_since", "arguments");
+    private static final List<String> FACTS =
+            List.of("since", "group", "doc_flags", "deprecated_since", "history", "arguments");
     /** The redis-server of the tests does not know commands since that version. */
     private static final String FIRST_UNKNOWN = "7.2.0";
 
@@ -160,10 +161,18 @@ class CommandTableRedisIT {
         if (outer.size() == 2) {
             List<Reply> inner = ((Reply.Array) outer.get(1)).values();
             for (int i = 0; i + 1 < inner.size(); i += 2) {
-                pairs.put(text(inner.get(i)), show(inner.get(i + 1)));
+                String name = text(inner.get(i));
+                pairs.put(name, name.equals("history") ? versions(inner.get(i + 1)) : show(inner.get(i + 1)));
             }
         }
         return pairs;
+    }
+
+    private static String versions(Reply history) {
+        return history.elements().stream()
+                .map(change -> text(element(change)))
+                .toList()
+                .toString();
     }
 
     private static String text(Reply reply) {
