@@ -5,19 +5,28 @@ import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
+import io.vertx.core.Completable;
+import io.vertx.core.spi.cluster.NodeInfo;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The event bus's view of the Hazelcast cluster.
+ * The event bus's view of the Hazelcast cluster. Questions about subscribers go through {@link BusRoutes}.
  *
  * <p>When two parts of a cluster merge, one is frozen, and its members leave it one by one to join the other. Vert.x would remove
  * the subscriptions of each. Those operations wait for members that have left as well, and complete in the merged cluster, where
@@ -29,15 +38,78 @@ import java.util.concurrent.TimeUnit;
 final class BusCluster extends HazelcastClusterManager {
 
     private static final long MOVE_SECONDS_MAX = 30;
+    private static final long PROBE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Cluster cluster;
     /** By their names on the bus. */
     private final Map<String, Member> moving = new ConcurrentHashMap<>();
 
+    private final KnownSubscribers known = new KnownSubscribers();
+    private volatile @Nullable BusRoutes routes;
+
     BusCluster(HazelcastInstance hazelcast) {
         super(hazelcast);
         this.cluster = hazelcast.getCluster();
     }
+
+    // ------------------------------------------------------------------ subscribers
+
+    @Override
+    public void registrationListener(RegistrationListener bus) {
+        routes = new BusRoutes(known, bus);
+        super.registrationListener(routes());
+    }
+
+    private BusRoutes routes() {
+        return Objects.requireNonNull(routes, "the event bus has not started");
+    }
+
+    @Override
+    public void getRegistrations(String address, Completable<List<RegistrationInfo>> asker) {
+        routes().lookUp(address, asker, listed -> super.getRegistrations(address, listed));
+    }
+
+    @Override
+    public void removeRegistration(String address, RegistrationInfo own, Completable<Void> asker) {
+        known.remove(address, own);
+        super.removeRegistration(address, own, asker);
+    }
+
+    @Override
+    public void setNodeInfo(NodeInfo own, Completable<Void> asker) {
+        routes().locate(getNodeId(), own);
+        super.setNodeInfo(own, asker);
+        Thread.ofPlatform().daemon().name("vedette-bus-routes").start(this::probeWhileActive);
+    }
+
+    @Override
+    public void getNodeInfo(String node, Completable<NodeInfo> asker) {
+        NodeInfo remembered = known.placeOf(node);
+        if (remembered != null) {
+            asker.succeed(remembered);
+            return;
+        }
+        super.getNodeInfo(node, (place, failure) -> {
+            if (failure == null) {
+                routes().locate(node, place);
+            }
+            asker.complete(place, failure);
+        });
+    }
+
+    private void probeWhileActive() {
+        while (isActive()) {
+            try {
+                routes().probe();
+                known.forgetPlacesBut(getNodes());
+            } catch (IOException | HazelcastInstanceNotActiveException notNow) {
+                // No descriptor is free, or this member is merging: the next round asks again.
+            }
+            LockSupport.parkNanos(PROBE_PAUSE_NANOS);
+        }
+    }
+
+    // ------------------------------------------------------------------ members
 
     @Override
     public List<String> getNodes() {

@@ -1,0 +1,93 @@
+package dev.vedette.launcher.cluster;
+
+import io.vertx.core.Completable;
+import io.vertx.core.spi.cluster.NodeInfo;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
+import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Stands between Hazelcast and the event bus, and gives the bus the {@link KnownSubscribers}. Thread: any. */
+final class BusRoutes implements RegistrationListener {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private final KnownSubscribers known;
+    private final RegistrationListener bus;
+
+    BusRoutes(KnownSubscribers known, RegistrationListener bus) {
+        this.known = known;
+        this.bus = bus;
+    }
+
+    /** Answers from memory where it can, since Hazelcast does not answer while members come and go; corrects that later. */
+    void lookUp(
+            String address,
+            Completable<List<RegistrationInfo>> asker,
+            Consumer<Completable<List<RegistrationInfo>>> hazelcast) {
+        List<RegistrationInfo> remembered = known.of(address);
+        if (!remembered.isEmpty()) {
+            asker.succeed(remembered);
+        }
+        hazelcast.accept((listed, failure) -> {
+            if (failure == null) {
+                known.list(address, listed, nowMillis());
+            }
+            if (!remembered.isEmpty()) {
+                tell(address);
+            } else if (failure == null) {
+                asker.succeed(known.of(address));
+            } else {
+                asker.fail(failure);
+            }
+        });
+    }
+
+    void locate(String node, NodeInfo place) {
+        known.locate(node, place).forEach(this::tell);
+    }
+
+    /** Asks the ports of the nodes that Hazelcast has lost; blocks for up to a second. */
+    void probe() throws IOException {
+        Map<String, InetSocketAddress> ports = new HashMap<>();
+        known.inDoubt().forEach((node, place) -> ports.put(node, new InetSocketAddress(place.host(), place.port())));
+        Map<InetSocketAddress, PortProbe.Answer> answers = PortProbe.connect(Set.copyOf(ports.values()), PATIENCE);
+        Set<String> changed = new HashSet<>();
+        ports.forEach((node, port) ->
+                changed.addAll(known.probed(node, answers.getOrDefault(port, PortProbe.Answer.SILENCE), nowMillis())));
+        changed.forEach(this::tell);
+    }
+
+    @Override
+    public void registrationsUpdated(RegistrationUpdateEvent event) {
+        known.list(event.address(), event.registrations(), nowMillis());
+        tell(event.address());
+    }
+
+    @Override
+    public void registrationsLost() {
+        bus.registrationsLost();
+    }
+
+    @Override
+    public boolean wantsUpdatesFor(String address) {
+        return bus.wantsUpdatesFor(address) || !known.of(address).isEmpty();
+    }
+
+    /** One at a time, so that an older list never overtakes a newer one. */
+    private synchronized void tell(String address) {
+        bus.registrationsUpdated(new RegistrationUpdateEvent(address, known.of(address)));
+    }
+
+    private static long nowMillis() {
+        return Duration.ofNanos(System.nanoTime()).toMillis();
+    }
+}
