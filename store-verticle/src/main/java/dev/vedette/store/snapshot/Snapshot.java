@@ -6,12 +6,13 @@ import dev.vedette.store.keyspace.KeyspaceSnapshot;
 import dev.vedette.store.keyspace.SegmentVisitor;
 import dev.vedette.store.thread.Scheduling;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -65,14 +66,16 @@ final class Snapshot implements SegmentVisitor, Runnable {
     private @Nullable KeyspaceSnapshot cut;
     private boolean over;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    // Guarded by the lock.
-    private final Deque<Batch> batches = new ArrayDeque<>();
-    private int pending;
-    private boolean resting;
-    private boolean walked;
-    private @Nullable Thread worker;
+    // Shared without a lock: the worker has a low priority, and would keep the event loop waiting if it lost its
+    // processor with one.
+    private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger pending = new AtomicInteger();
+    /** Whoever clears it goes on with the walk. */
+    private final AtomicBoolean resting = new AtomicBoolean();
+
+    private volatile boolean walked;
+    /** Set and interrupted under this object's monitor. */
+    private volatile @Nullable Thread worker;
 
     private volatile boolean cancelled;
     /** Written by the worker only. */
@@ -128,16 +131,11 @@ final class Snapshot implements SegmentVisitor, Runnable {
     }
 
     /** Stops as soon as possible; {@code ended} will be told. On the event loop. */
-    void cancel() {
+    synchronized void cancel() {
         cancelled = true;
-        lock.lock();
-        try {
-            Thread at = worker;
-            if (at != null) {
-                at.interrupt();
-            }
-        } finally {
-            lock.unlock();
+        Thread at = worker;
+        if (at != null) {
+            at.interrupt();
         }
     }
 
@@ -148,38 +146,30 @@ final class Snapshot implements SegmentVisitor, Runnable {
             return;
         }
         if (cut().walk(System.nanoTime() + SLICE_NANOS)) {
-            lock.lock();
-            try {
-                walked = true;
-                changed.signal();
-            } finally {
-                lock.unlock();
-            }
+            walked = true;
+            LockSupport.unpark(worker);
         } else {
             workplace.later().after(1, this::slice);
         }
     }
 
     private boolean rests() {
-        lock.lock();
-        try {
-            resting = pending >= PENDING_MAX;
-            return resting;
-        } finally {
-            lock.unlock();
+        if (pending.get() < PENDING_MAX) {
+            return false;
         }
+        resting.set(true);
+        return !endsRest(); // the worker may have caught up before it could see the flag
+    }
+
+    private boolean endsRest() {
+        return pending.get() <= PENDING_MAX / 2 && resting.compareAndSet(true, false);
     }
 
     @Override
     public void visit(int database, HeldEntries entries) {
-        lock.lock();
-        try {
-            batches.add(new Batch(database, entries));
-            pending += entries.count();
-            changed.signal();
-        } finally {
-            lock.unlock();
-        }
+        pending.addAndGet(entries.count());
+        batches.add(new Batch(database, entries));
+        LockSupport.unpark(worker);
     }
 
     @Override
@@ -217,25 +207,15 @@ final class Snapshot implements SegmentVisitor, Runnable {
         workplace.loop().execute(() -> end(outcome));
     }
 
-    private void begin() throws InterruptedException {
-        lock.lock();
-        try {
-            worker = Thread.currentThread();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void begin() throws InterruptedException {
+        worker = Thread.currentThread();
         checkCancelled();
     }
 
     /** From now on nobody interrupts this thread, which may go on with other work. */
-    private void finish() {
-        lock.lock();
-        try {
-            worker = null;
-            batches.clear();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void finish() {
+        worker = null;
+        batches.clear();
         Thread.interrupted();
     }
 
@@ -302,22 +282,21 @@ final class Snapshot implements SegmentVisitor, Runnable {
 
     /** The next batch, waiting for it if need be; null when there are no more. */
     private @Nullable Batch next() throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            while (batches.isEmpty() && !walked) {
-                changed.await();
-            }
+        while (!Thread.interrupted()) {
+            boolean last = walked;
             Batch batch = batches.poll();
             if (batch != null) {
-                pending -= batch.entries.count();
-                if (resting && pending <= PENDING_MAX / 2) {
-                    resting = false;
+                pending.addAndGet(-batch.entries.count());
+                if (endsRest()) {
                     workplace.loop().execute(this::slice);
                 }
+                return batch;
             }
-            return batch;
-        } finally {
-            lock.unlock();
+            if (last) {
+                return null;
+            }
+            LockSupport.park(this);
         }
+        throw new InterruptedException();
     }
 }

@@ -7,9 +7,10 @@ import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a snapshot in chunks, as much at a time as the receiver has granted. They are outside of the heap, as sockets take
@@ -22,26 +23,22 @@ final class StreamSink implements SnapshotSink {
     private final long id;
     private final Executor loop;
     private final Consumer<ToReplication> out;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition granted = lock.newCondition();
-    private long creditBytes;
+    /** No lock, which a writer of low priority could keep from the event loop. */
+    private final AtomicLong creditBytes;
+
+    private volatile @Nullable Thread writer;
 
     StreamSink(long id, long creditBytes, Executor loop, Consumer<ToReplication> out) {
         this.id = id;
-        this.creditBytes = creditBytes;
+        this.creditBytes = new AtomicLong(creditBytes);
         this.loop = loop;
         this.out = out;
     }
 
     /** The receiver can take so many bytes more. From any thread. */
     void grant(long bytes) {
-        lock.lock();
-        try {
-            creditBytes += bytes;
-            granted.signal();
-        } finally {
-            lock.unlock();
-        }
+        creditBytes.addAndGet(bytes);
+        LockSupport.unpark(writer);
     }
 
     /** A replica waits for it, but clients' commands wait for a processor. */
@@ -64,18 +61,15 @@ final class StreamSink implements SnapshotSink {
     }
 
     private int spend(int wanted) throws IOException {
-        lock.lock();
-        try {
-            while (creditBytes <= 0) {
-                granted.await();
+        writer = Thread.currentThread();
+        while (creditBytes.get() <= 0) {
+            if (Thread.interrupted()) {
+                throw new InterruptedIOException("cancelled");
             }
-            int size = (int) Math.min(wanted, creditBytes);
-            creditBytes -= size;
-            return size;
-        } catch (InterruptedException cancelled) {
-            throw (IOException) new InterruptedIOException("cancelled").initCause(cancelled);
-        } finally {
-            lock.unlock();
+            LockSupport.park(this);
         }
+        int size = (int) Math.min(wanted, creditBytes.get());
+        creditBytes.addAndGet(-size);
+        return size;
     }
 }
