@@ -7,7 +7,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** How a program ends, and the only thing that ever writes to standard error. */
+/** How a program ends, and what it says on standard error then. */
 final class ProcessEnd {
 
     private ProcessEnd() {}

@@ -1,7 +1,11 @@
 package dev.vedette.launcher.node;
 
 import dev.vedette.launcher.log.ProcessLog;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * it. The log says why.
  *
  * <p>Two signs: an {@link OutOfMemoryError} that nobody could do anything about while the heap is full, and a heap that stays
- * full for seconds, in which the collector works and hardly anybody else.
+ * full for seconds, in which the collector works and hardly anybody else. Even a string literal allocates when it is first
+ * used, so each way to the end has a last resort that allocates nothing.
  */
 public final class MemoryWatch implements Runnable {
 
@@ -28,6 +33,14 @@ public final class MemoryWatch implements Runnable {
     private static final int TRIAL_BYTES_MAX = 16 << 20;
     private static final int CAUSES_MAX = 10;
 
+    private static final String LONG_FULL =
+            "the Java heap has been full for " + LOOK_MILLIS * FULL_LOOKS_MAX / 1000 + " seconds";
+    private static final String HEAP_FULL = "the Java heap is full";
+
+    private final Runtime runtime = Runtime.getRuntime();
+    private final Class<?> outOfMemory = OutOfMemoryError.class; // to look a class up allocates, too
+    private final FileOutputStream standardError = new FileOutputStream(FileDescriptor.err);
+    private final byte[] lastWords = "Out of memory: the process ends at once.\n".getBytes(StandardCharsets.US_ASCII);
     private final System.Logger log;
     private final IntConsumer exit;
     /** Given up at the end, so that there is memory for the last line. */
@@ -48,10 +61,9 @@ public final class MemoryWatch implements Runnable {
     public static void begin(System.Logger log, IntConsumer exit) {
         MemoryWatch watch = new MemoryWatch(log, exit);
         ProcessLog.onFailure(watch::failed);
-        Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
-            log.log(Level.WARNING, "The thread " + thread.getName() + " has ended", thrown);
-            watch.failed(thrown);
-        });
+        Thread.setDefaultUncaughtExceptionHandler(watch::threadEnded);
+        // Initializes the JDK's class that halts, which a full heap would prevent.
+        Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
         Thread.ofPlatform().daemon().name("vedette-memory-watch").start(watch);
     }
 
@@ -67,7 +79,7 @@ public final class MemoryWatch implements Runnable {
                     if (holdsMore()) {
                         continue;
                     }
-                    end("the Java heap has been full for " + LOOK_MILLIS * FULL_LOOKS_MAX / 1000 + " seconds");
+                    end(LONG_FULL);
                 }
             }
         } catch (InterruptedException ended) {
@@ -93,7 +105,28 @@ public final class MemoryWatch implements Runnable {
         }
     }
 
+    /** A process that has lost a thread for want of memory would go on without its event loop, or without this watch. */
+    private void threadEnded(Thread thread, Throwable thrown) {
+        try {
+            log.log(Level.WARNING, "The thread " + thread.getName() + " has ended", thrown);
+            endIfOutOfMemory(thrown);
+            if (outOfMemory.isInstance(thrown) && thread.getName().startsWith("vert.x-")) {
+                end(HEAP_FULL);
+            }
+        } catch (OutOfMemoryError again) {
+            end(HEAP_FULL);
+        }
+    }
+
     private void failed(Throwable thrown) {
+        try {
+            endIfOutOfMemory(thrown);
+        } catch (OutOfMemoryError again) {
+            end(HEAP_FULL);
+        }
+    }
+
+    private void endIfOutOfMemory(Throwable thrown) {
         Throwable cause = thrown;
         for (int i = 0; i < CAUSES_MAX && cause != null; i++) {
             // A full heap is one thing, a single request that was too large another.
@@ -109,7 +142,7 @@ public final class MemoryWatch implements Runnable {
         return message.contains("direct") || message.contains("native thread") || message.contains("Metaspace");
     }
 
-    private void end(String reason) {
+    private synchronized void end(String reason) {
         unusedReserve = null;
         try {
             log.log(
@@ -119,8 +152,19 @@ public final class MemoryWatch implements Runnable {
                             + " MB). The process ends at once, with status " + STATUS
                             + ", so that whoever supervises it starts it again. More memory for the heap: -Xmx in"
                             + " VEDETTE_JAVA_OPTS.");
-        } finally {
             exit.accept(STATUS);
+        } finally {
+            haltWithoutMemory();
+        }
+    }
+
+    private void haltWithoutMemory() {
+        try {
+            standardError.write(lastWords);
+        } catch (IOException closed) {
+            // The exit status still tells.
+        } finally {
+            runtime.halt(STATUS);
         }
     }
 }
