@@ -103,6 +103,24 @@ class SmallMachineIT {
     }
 
     @Test
+    void aHundredSuchClientsThatAreReadInOneTurn() throws Exception {
+        ask("SET big " + "x".repeat(60_000));
+        for (int i = 0; i < 100; i++) {
+            Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+            greedy.add(socket);
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.getOutputStream().write(bytes("PING\r\n"));
+            assertEquals(PONG.length(), socket.getInputStream().readNBytes(PONG.length()).length);
+        }
+        server.signal("STOP");
+        for (Socket socket : greedy) {
+            socket.getOutputStream().write(bytes("GET big\r\n".repeat(2000)));
+        }
+        server.signal("CONT");
+        othersAreServed();
+    }
+
+    @Test
     void transactionsThatNeverEnd() throws Exception {
         for (int i = 0; i < 5; i++) {
             send(bytes("MULTI\r\n"), bytes("SET a 1\r\n".repeat(1000)), 10_000);

@@ -28,7 +28,8 @@ public final class ClientMemory {
     private final ServerStats stats;
     private final Clock clock;
     private final System.Logger log;
-    private boolean limitChanged;
+    /** The next look evicts even if its client has not grown. */
+    private boolean evictionDue;
 
     ClientMemory(
             ClientRegistry clients,
@@ -49,7 +50,7 @@ public final class ClientMemory {
 
     /** maxmemory or maxmemory-clients has changed. */
     void limitChanged() {
-        limitChanged = true;
+        evictionDue = true;
     }
 
     /** What all clients hold together. */
@@ -66,8 +67,8 @@ public final class ClientMemory {
     public void look(Session session) {
         long now = ClientBytes.of(session);
         long more = now - session.countedBytes;
-        if (more > NOTED_BYTES || more < -NOTED_BYTES || limitChanged) {
-            limitChanged = false;
+        if (more > NOTED_BYTES || more < -NOTED_BYTES || evictionDue) {
+            evictionDue = false;
             bytes.count(session, now);
             evict();
         }
@@ -94,12 +95,15 @@ public final class ClientMemory {
     }
 
     /**
-     * How many unsent replies a client may have before its further commands wait: half of what is left for all, so that
-     * slow readers share what there is, and none has to go.
+     * How many unsent replies a client may have before its further commands wait. Slow readers share half of what clients may
+     * hold, so that the least allowances of many more still fit and none has to go. Counts the client at once: a hundred others may
+     * be read before its replies are flushed.
      */
     public long unreadBytesMax(Session session, long most) {
-        long left = room.clientBytesMax() - bytes.total() + session.countedBytes;
-        return Math.clamp(left / 2, LIMIT_BYTES_MIN, most);
+        bytes.count(session, ClientBytes.of(session));
+        evictionDue = true;
+        long left = room.clientBytesMax() / 2 - bytes.total() + session.countedBytes;
+        return Math.clamp(left - left / 4, LIMIT_BYTES_MIN, most);
     }
 
     /** Whether a client may send an argument of that length. */
