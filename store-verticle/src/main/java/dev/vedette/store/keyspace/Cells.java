@@ -58,7 +58,10 @@ final class Cells {
     /** Less free memory than this is not worth defragmenting. */
     private static final long SLACK_BYTES_MIN = 8 << 20;
 
+    /** An eighth may be free while the data changes, a thirty-second when it does not. */
     private static final int SLACK_SHIFT = 3;
+
+    private static final int RESTING_SLACK_SHIFT = 5;
 
     /** How many entries a caller may look at, one after the other, before the first of them is shown another one. */
     private static final int VIEWS = 8;
@@ -114,6 +117,8 @@ final class Cells {
     private int leaving;
 
     private int leavingUnit;
+    private int slackShift = SLACK_SHIFT;
+    private long bytesAtLastLook;
 
     /** Cells for strings only. */
     Cells() {
@@ -459,8 +464,8 @@ final class Cells {
     }
 
     /** Whether so much of the blocks is free that defragmentation is worthwhile. */
-    boolean isSparse() {
-        return leaving != 0 || blockBytes - bytes > Math.max(SLACK_BYTES_MIN, blockBytes >>> SLACK_SHIFT);
+    private boolean isSparse() {
+        return leaving != 0 || blockBytes - bytes > Math.max(SLACK_BYTES_MIN, blockBytes >>> slackShift);
     }
 
     /**
@@ -470,6 +475,8 @@ final class Cells {
      * @return true when there is more to do
      */
     boolean evacuate(Mover mover, long deadlineNanos) {
+        slackShift = bytes == bytesAtLastLook ? RESTING_SLACK_SHIFT : SLACK_SHIFT;
+        bytesAtLastLook = bytes;
         while (isSparse()) {
             if (leaving == 0) {
                 int block = emptiest();
@@ -496,7 +503,7 @@ final class Cells {
         int emptiest = 0;
         for (int block = 1; block < blockCount; block++) {
             if (blockThere[block]
-                    && blockLive[block] < BLOCK_BYTES - (BLOCK_BYTES >>> SLACK_SHIFT)
+                    && blockLive[block] < BLOCK_BYTES - (BLOCK_BYTES >>> slackShift)
                     && (emptiest == 0 || blockLive[block] < blockLive[emptiest])
                     && hasRoomElsewhere(block)) {
                 emptiest = block;

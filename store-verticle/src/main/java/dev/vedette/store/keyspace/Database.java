@@ -937,7 +937,7 @@ public final class Database {
     /** See {@link Keyspace#defragment}. */
     boolean defragment(long deadlineNanos) {
         return content.packing.packWaiting(this, deadlineNanos)
-                || content.cells.isSparse() && content.cells.evacuate(this::move, deadlineNanos);
+                || content.cells.evacuate(this::move, deadlineNanos);
     }
 
     private void move(int place) {
