@@ -139,6 +139,13 @@ public final class Keyspace {
         return sum(Database::cellBytes);
     }
 
+    /** Links the system calls behind cells, which would otherwise hold up the first write for some 30 ms. Any thread. */
+    public static void prepare() {
+        Cells trial = new Cells();
+        trial.allocate(1);
+        trial.close();
+    }
+
     /** Resident bytes of free cells, beside those that {@link #dataBytes} counts. */
     public long freeCellBytes() {
         return sum(Database::freeCellBytes);
