@@ -41,8 +41,8 @@ record MemoryFigures(
     static MemoryFigures of(ServerState server) {
         MemoryUse memory = server.memory;
         long replication = memory.replicationBytes();
-        long retained = memory.retainedBytes();
-        long backlog = Math.min(replication - retained, server.config.getLong("repl-backlog-size"));
+        long backlog = Math.min(replication - memory.retainedBytes(), server.config.getLong("repl-backlog-size"));
+        long retained = server.replication.replicas().isEmpty() ? replication - backlog : memory.retainedBytes();
         long onHeap = memory.usedBytes() - server.keyspace.cellBytes() - replication;
         return new MemoryFigures(
                 memory.usedBytes(),
