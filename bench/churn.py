@@ -58,9 +58,9 @@ def one_round(options, seed):
     """Bytes by row: ours and Redis's."""
     draw = random.Random(seed).random
     flags = ("--warm-up", options.warm_up, "--repl-diskless-sync-delay", "0")
-    with servers.vedette(flags) as master, servers.vedette(flags) as replica:
+    with servers.starting_vedette(flags) as master, servers.vedette(flags) as replica:
         with servers.Line(replica) as line:
-            servers.replicate(replica, master.port, line)
+            servers.replicate(replica, master.warmed_up().port, line)
         began = time.monotonic()
         for done in range(0, options.writes, BATCH):
             time.sleep(max(0, began + options.minutes * 60 * done / options.writes - time.monotonic()))

@@ -2,7 +2,7 @@
 """How long after a cut in the network the event bus is whole again, with 3 hosts and with 30.
 
 Each host is a network namespace with one small process that joins the cluster by the shipped cluster.xml, with all hosts in
-it, and says its name on the bus twice a second. The bus is whole when every host hears every other. One host is cut off,
+it, and says its name on the bus twice a second. The bus is whole when every host hears every other from then on. One host is cut off,
 and then every other one, together; packets are dropped silently.
 
 Usage: bench/hosts.py [--counts 3,30] [--seconds N, length of a cut] [--keep, leave the logs]
@@ -24,6 +24,8 @@ LIB = os.path.join(servers.HOME, "launcher", "target", "dist", "lib")
 JOIN_LIMIT_S = 120
 WHOLE_LIMIT_S = 180
 STABLE_S = 4
+# Hazelcast merges after the bus is whole, and must not break it again.
+MERGE_S = 40
 LOOK_S = 0.2
 JOINING_MAX = 2
 
@@ -102,11 +104,11 @@ class Hosts:
                 raise Late("%s: not within %d s" % (what, limit_s))
             time.sleep(LOOK_S)
 
-    def whole_since(self):
+    def whole_since(self, stable_s=STABLE_S):
         """Waits until every host hears every other, and goes on doing so; returns when the last began to."""
         def whole():
             now = [self.heard(name) for name in self.names]
-            return all(count == len(self.names) for _, count in now) and time.time() - max(now)[0] > STABLE_S
+            return all(count == len(self.names) for _, count in now) and time.time() - max(now)[0] > stable_s
         self.wait(WHOLE_LIMIT_S, "the bus is whole", whole)
         return max(self.heard(name) for name in self.names)[0]
 
@@ -138,7 +140,7 @@ def healing(hosts, side, seconds):
         raise SystemExit("the cut was not noticed")
     began, (busy, total) = time.time(), busy_and_all()
     hosts.network.heal()
-    took = hosts.whole_since() - began
+    took = hosts.whole_since(MERGE_S) - began
     busy_after, total_after = busy_and_all()
     return took, 100 * (busy_after - busy) / (total_after - total)
 

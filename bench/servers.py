@@ -103,9 +103,14 @@ class Server:
         shutil.rmtree(self.directory, ignore_errors=True)
 
 
+def starting_vedette(options=()):
+    """A server that has just started, so that several can warm up at once."""
+    return Server("vedette", os.path.join(HOME, "bin", "vedette-server"), options)
+
+
 def vedette(options=()):
     """A server that has run for some seconds: its warm-up is over."""
-    return Server("vedette", os.path.join(HOME, "bin", "vedette-server"), options).warmed_up()
+    return starting_vedette(options).warmed_up()
 
 
 def redis(options=()):

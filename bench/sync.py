@@ -97,7 +97,8 @@ def filled_pair(start):
     """A master with all keys and an empty replica to be: the two, and a connection to the latter."""
     options = ["--repl-diskless-sync-delay", "0"]
     with start(options) as master, start(options) as replica, servers.Line(replica) as line:
-        servers.fill(master, "--keys", str(KEYS), "--size", str(VALUE_BYTES))
+        replica.warmed_up()
+        servers.fill(master.warmed_up(), "--keys", str(KEYS), "--size", str(VALUE_BYTES))
         yield master, replica, line
         if int(line.ask("DBSIZE")) != KEYS:
             raise SystemExit("%s: the replica does not have all keys" % master.name)
@@ -198,7 +199,8 @@ def link_cut(start):
     """Seconds from the link's return until it is up, and the full synchronizations that it took."""
     with start() as master, start() as replica, Link(master.port) as link, servers.Line(replica) as line, \
             servers.Line(master) as asked:
-        servers.fill(master, "--keys", str(CUT_KEYS), "--size", str(VALUE_BYTES))
+        replica.warmed_up()
+        servers.fill(master.warmed_up(), "--keys", str(CUT_KEYS), "--size", str(VALUE_BYTES))
         servers.replicate(replica, link.port, line)
         with servers.Load(master, CUT_RATE, CUT_KEYS, VALUE_BYTES, "0:1"):
             time.sleep(2)
@@ -246,7 +248,7 @@ def main():
     found = {"vedette": [], "redis": []}
     cuts = {"vedette": [], "redis": []}
     for _ in range(rounds):
-        for who, start in (("vedette", servers.vedette), ("redis", servers.redis)):
+        for who, start in (("vedette", servers.starting_vedette), ("redis", servers.redis)):
             found[who].append(timed(start) | weighed(start))
             cuts[who].append(link_cut(start))
     table = list(rows(found, cuts))
