@@ -1,8 +1,5 @@
 package dev.vedette.launcher.node;
 
-import java.lang.foreign.Arena;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.thread.Scheduling;
@@ -10,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Initializes the slow parts of the JDK that every server needs on a second processor, while the main thread reads the
- * configuration and starts Vert.x.
+ * configuration and opens the jars.
  */
 public final class Preloading {
 
@@ -26,7 +23,6 @@ public final class Preloading {
             try {
                 initializeShared();
                 shared.complete(null);
-                Scheduling.prepare();
                 Keyspace.prepare();
             } catch (RuntimeException | Error failure) {
                 // Whoever needs the part that failed meets the failure again, and reports it.
@@ -39,9 +35,7 @@ public final class Preloading {
     private static void initializeShared() {
         // The security providers: for the seed, and for the temporary files of Netty's native libraries.
         KeyHash.of(new byte[0], 0, 0);
-        try (Arena arena = Arena.ofConfined()) {
-            arena.allocateFrom(ValueLayout.JAVA_LONG, 0L);
-        }
-        Linker.nativeLinker().defaultLookup();
+        // The native linker, and with it the generator of method handles' classes.
+        Scheduling.prepare();
     }
 }
