@@ -31,13 +31,11 @@ public final class Database {
     /** A table of fewer keys, or a collection of fewer elements, is in the processor's cache anyway ({@link #warm}). */
     public static final int WARM_FROM = 4096;
 
-    private static final int DEPTH_MAX = 40;
+    private static final int DEPTH_MAX = 30;
     /** As many keys in each segment are few enough that hardly any of them is split. */
     private static final int EXPECTED_LOAD = Segment.SLOTS_MAX * 3 / 4;
 
     private static final byte[] NOTHING = new byte[0];
-    /** So many parts of one value are removed by one step of the expiry cycle. */
-    private static final int PARTS_EXPIRED_TOGETHER = 1000;
 
     private final Keyspace keyspace;
     private final int number;
@@ -46,7 +44,6 @@ public final class Database {
     private Segment[] directory;
     private long size;
     private long ttlCount;
-    private int expiryCursor;
     /** Nobody asks for this; it keeps the reading ahead from being optimized away. */
     private int unusedSum;
 
@@ -57,6 +54,7 @@ public final class Database {
         final CollectionPacking packing;
         final DataBytes bytes;
         final PartExpiry partExpiry = new PartExpiry();
+        final ExpiryCycle expiryCycle = new ExpiryCycle();
 
         Content(PackableValue.@Nullable Factory collections) {
             open = new OpenCollections(collections);
@@ -216,7 +214,7 @@ public final class Database {
     }
 
     /** Removes expired parts of the value in that slot and tells of it; false when that was all of it. */
-    private boolean expireParts(Segment segment, int slot, int max) {
+    boolean expireParts(Segment segment, int slot, int max) {
         keyspace.beforeChange(content, segment);
         Entry entry = segment.object(slot);
         changing(entry);
@@ -238,7 +236,7 @@ public final class Database {
         }
     }
 
-    private void partsExpireFrom(Entry entry) {
+    void partsExpireFrom(Entry entry) {
         content.partExpiry.expect(entry.key, entry.value.partsExpireFrom());
     }
 
@@ -304,7 +302,7 @@ public final class Database {
     }
 
     /** Removes what is in that slot, whose time has come, and tells of it. */
-    private void expire(Segment segment, int slot) {
+    void expire(Segment segment, int slot) {
         byte[] key = Entries.key(segment.entry(slot));
         long largeBefore = keyspace.largeLeft();
         removeAt(segment, slot);
@@ -819,7 +817,6 @@ public final class Database {
         globalDepth = 0;
         size = 0;
         ttlCount = 0;
-        expiryCursor = 0;
     }
 
     void exchangeContent(Database other) {
@@ -833,13 +830,11 @@ public final class Database {
         other.globalDepth = globalDepth;
         other.size = size;
         other.ttlCount = ttlCount;
-        other.expiryCursor = 0;
         content = otherContent;
         directory = otherDirectory;
         globalDepth = otherDepth;
         size = otherSize;
         ttlCount = otherTtlCount;
-        expiryCursor = 0;
     }
 
     // ------------------------------------------------------------------ table
@@ -872,21 +867,12 @@ public final class Database {
     }
 
     private int index(long hash) {
-        // A shift by 64 would be a shift by 0; two shifts make depth 0 the index 0.
-        return (int) (hash >>> 1 >>> (63 - globalDepth));
+        return HashDirectory.index(hash, globalDepth);
     }
 
     private void split(long hash, Segment full) {
         if (full.depth == globalDepth) {
-            if (globalDepth == DEPTH_MAX) {
-                throw new IllegalStateException("the table cannot grow further");
-            }
-            Segment[] doubled = new Segment[directory.length * 2];
-            for (int i = 0; i < directory.length; i++) {
-                doubled[2 * i] = directory[i];
-                doubled[2 * i + 1] = directory[i];
-            }
-            directory = doubled;
+            directory = HashDirectory.doubled(directory, DEPTH_MAX);
             globalDepth++;
         }
         int depth = full.depth + 1;
@@ -936,8 +922,7 @@ public final class Database {
 
     /** See {@link Keyspace#defragment}. */
     boolean defragment(long deadlineNanos) {
-        return content.packing.packWaiting(this, deadlineNanos)
-                || content.cells.evacuate(this::move, deadlineNanos);
+        return content.packing.packWaiting(this, deadlineNanos) || content.cells.evacuate(this::move, deadlineNanos);
     }
 
     private void move(int place) {
@@ -1030,77 +1015,6 @@ public final class Database {
      * @return true when a whole round was finished
      */
     public boolean expireDue(long deadlineNanos) {
-        if (!expireDueParts(deadlineNanos)) {
-            return false;
-        }
-        if (ttlCount == 0) {
-            return true;
-        }
-        long now = keyspace.nowMillis();
-        int passed = 0;
-        int checks = 0;
-        while (passed < directory.length) {
-            if (expiryCursor >= directory.length) {
-                expiryCursor = 0;
-            }
-            Segment segment = directory[expiryCursor];
-            int step = 1 << (globalDepth - segment.depth);
-            if (segment.expireAtLeast <= now) {
-                expireSegment(segment, now);
-                checks += 256;
-            }
-            expiryCursor += step;
-            passed += step;
-            if (++checks > 1024) {
-                checks = 0;
-                if (System.nanoTime() - deadlineNanos >= 0) {
-                    return false;
-                }
-            }
-        }
-        return true;
-    }
-
-    private boolean expireDueParts(long deadlineNanos) {
-        long now = keyspace.nowMillis();
-        while (content.partExpiry.isDue(now)) {
-            byte[] key = content.partExpiry.poll(now);
-            if (key == null) {
-                return true;
-            }
-            long hash = KeyHash.of(key, 0, key.length);
-            Segment segment = segment(hash);
-            int slot = segment.find(hash, key, 0, key.length);
-            if (slot >= 0 && segment.place(slot) == 0) {
-                if (segment.object(slot).value.partsExpireFrom() <= now) {
-                    expireParts(segment, slot, PARTS_EXPIRED_TOGETHER);
-                } else {
-                    partsExpireFrom(segment.object(slot));
-                }
-            }
-            if (System.nanoTime() - deadlineNanos >= 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private void expireSegment(Segment segment, long now) {
-        keyspace.beforeChange(content, segment);
-        long earliest = Long.MAX_VALUE;
-        int slot = 0;
-        while (slot < segment.slotCount()) {
-            long at = segment.isUsed(slot) ? segment.expireAt(slot) : -1;
-            if (at >= 0 && at <= now) {
-                expire(segment, slot);
-            } else {
-                if (at >= 0) {
-                    earliest = Math.min(earliest, at);
-                }
-                slot++;
-            }
-        }
-        segment.expireAtLeast = earliest;
-        segment.shrinkIfSparse();
+        return content.expiryCycle.run(this, deadlineNanos);
     }
 }

@@ -121,7 +121,7 @@ public final class KeyspaceSnapshot {
         int depth = Integer.numberOfTrailingZeros(directory.length);
         long from = cursor << SegmentWalks.CURSOR_SHIFT;
         do {
-            Segment segment = directory[(int) (from >>> 1 >>> (63 - depth))];
+            Segment segment = directory[HashDirectory.index(from, depth)];
             keyspace.beforeChange(content, segment);
             from = segment.nextPrefix(from);
         } while (from != 0 && System.nanoTime() - deadlineNanos < 0);

@@ -49,7 +49,7 @@ final class SegmentWalks {
         long shown = 0;
         do {
             // Two shifts, since one by 64 would be one by 0.
-            Segment segment = directory[(int) (from >>> 1 >>> (63 - depth))];
+            Segment segment = directory[HashDirectory.index(from, depth)];
             int bits = segment.depth;
             long share = segment.used;
             // Cut the segment's range of hashes into parts of about count entries each.

@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.HashDirectory;
 import dev.vedette.store.keyspace.KeyHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -296,21 +297,12 @@ final class MemberTable {
     // ------------------------------------------------------------------ growing and shrinking
 
     private int index(long hash) {
-        // A shift by 64 would be a shift by 0; two shifts make depth 0 the index 0.
-        return (int) (hash >>> 1 >>> (63 - globalDepth));
+        return HashDirectory.index(hash, globalDepth);
     }
 
     private void split(long hash, Segment full) {
         if (full.depth == globalDepth) {
-            if (globalDepth == DEPTH_MAX) {
-                throw new IllegalStateException("the table cannot grow further");
-            }
-            Segment[] doubled = new Segment[directory.length * 2];
-            for (int i = 0; i < directory.length; i++) {
-                doubled[2 * i] = directory[i];
-                doubled[2 * i + 1] = directory[i];
-            }
-            directory = doubled;
+            directory = HashDirectory.doubled(directory, DEPTH_MAX);
             globalDepth++;
             deepest = 0;
         }

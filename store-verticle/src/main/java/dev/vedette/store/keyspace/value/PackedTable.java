@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.HashDirectory;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.value.HashValue.PairVisitor;
@@ -267,8 +268,7 @@ final class PackedTable {
     // ------------------------------------------------------------------ the directory
 
     private int index(long hash) {
-        // A shift by 64 would be a shift by 0; two shifts make depth 0 the index 0.
-        return (int) (hash >>> 1 >>> (63 - globalDepth));
+        return HashDirectory.index(hash, globalDepth);
     }
 
     /** How many positions of the directory point to the bucket. */
@@ -333,15 +333,7 @@ final class PackedTable {
     }
 
     private void doubleDirectory() {
-        if (globalDepth == DEPTH_MAX) {
-            throw new IllegalStateException("the table cannot grow further");
-        }
-        Bucket[] doubled = new Bucket[directory.length * 2];
-        for (int i = 0; i < directory.length; i++) {
-            doubled[2 * i] = directory[i];
-            doubled[2 * i + 1] = directory[i];
-        }
-        directory = doubled;
+        directory = HashDirectory.doubled(directory, DEPTH_MAX);
         globalDepth++;
         deepest = 0;
     }

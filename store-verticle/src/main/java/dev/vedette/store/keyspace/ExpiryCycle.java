@@ -1,0 +1,88 @@
+package dev.vedette.store.keyspace;
+
+/** Active expiry of one database: finds what has expired though nobody has looked it up. Thread: the event loop. */
+final class ExpiryCycle {
+
+    /** So many parts of one value are removed by one step of the expiry cycle. */
+    private static final int PARTS_EXPIRED_TOGETHER = 1000;
+
+    /** Where in the directory the next call goes on. */
+    private int cursor;
+
+    /** See {@link Database#expireDue}. */
+    boolean run(Database database, long deadlineNanos) {
+        if (!expireDueParts(database, deadlineNanos)) {
+            return false;
+        }
+        if (database.ttlCount() == 0) {
+            return true;
+        }
+        long now = database.keyspace().nowMillis();
+        Segment[] directory = database.directory();
+        int passed = 0;
+        int checks = 0;
+        while (passed < directory.length) {
+            if (cursor >= directory.length) {
+                cursor = 0;
+            }
+            Segment segment = directory[cursor];
+            int step = directory.length >>> segment.depth;
+            if (segment.expireAtLeast <= now) {
+                expireSegment(database, segment, now);
+                checks += 256;
+            }
+            cursor += step;
+            passed += step;
+            if (++checks > 1024) {
+                checks = 0;
+                if (System.nanoTime() - deadlineNanos >= 0) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean expireDueParts(Database database, long deadlineNanos) {
+        long now = database.keyspace().nowMillis();
+        while (database.content().partExpiry.isDue(now)) {
+            byte[] key = database.content().partExpiry.poll(now);
+            if (key == null) {
+                return true;
+            }
+            long hash = KeyHash.of(key, 0, key.length);
+            Segment segment = database.segment(hash);
+            int slot = segment.find(hash, key, 0, key.length);
+            if (slot >= 0 && segment.place(slot) == 0) {
+                if (segment.object(slot).value.partsExpireFrom() <= now) {
+                    database.expireParts(segment, slot, PARTS_EXPIRED_TOGETHER);
+                } else {
+                    database.partsExpireFrom(segment.object(slot));
+                }
+            }
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void expireSegment(Database database, Segment segment, long now) {
+        database.keyspace().beforeChange(database.content(), segment);
+        long earliest = Long.MAX_VALUE;
+        int slot = 0;
+        while (slot < segment.slotCount()) {
+            long at = segment.isUsed(slot) ? segment.expireAt(slot) : -1;
+            if (at >= 0 && at <= now) {
+                database.expire(segment, slot);
+            } else {
+                if (at >= 0) {
+                    earliest = Math.min(earliest, at);
+                }
+                slot++;
+            }
+        }
+        segment.expireAtLeast = earliest;
+        segment.shrinkIfSparse();
+    }
+}
