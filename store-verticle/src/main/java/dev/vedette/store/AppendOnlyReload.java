@@ -3,9 +3,8 @@ package dev.vedette.store;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.command.ServerState;
-import dev.vedette.store.session.EndlessWait;
-import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.Workplace;
 import dev.vedette.wire.bus.ToStore.LinkState;
@@ -43,9 +42,7 @@ final class AppendOnlyReload {
             call.fail("ERR DEBUG LOADAOF is not possible within a transaction or while connected to a master");
             return;
         }
-        Session session = call.session();
-        Session.Wait waiting = new EndlessWait();
-        call.waitFor(waiting);
+        PendingReply reply = new PendingReply(call);
         server.appendOnly.reloading = true;
         appendOnly.flush(() -> new AppendOnlyLoad(server, dispatcher, loader, workplace, outcome -> {
                     boolean loaded = !(outcome instanceof AppendOnlyLoad.Outcome.Failed);
@@ -54,14 +51,7 @@ final class AppendOnlyReload {
                     if (loaded) {
                         server.log.log(Level.WARNING, "Append Only File loaded by DEBUG LOADAOF");
                     }
-                    if (session.waiting == waiting) {
-                        if (loaded) {
-                            session.replies().ok();
-                        } else {
-                            session.replies().error("ERR Error trying to load the AOF files, check server logs.");
-                        }
-                        dispatcher.endWait(session);
-                    }
+                    reply.complete(loaded ? null : "ERR Error trying to load the AOF files, check server logs.");
                 })
                 .begin());
     }

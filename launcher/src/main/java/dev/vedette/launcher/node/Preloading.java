@@ -1,7 +1,7 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.thread.Scheduling;
 import java.util.concurrent.CompletableFuture;
 

@@ -3,16 +3,14 @@ package dev.vedette.store.command.persistence;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Pauses;
+import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.command.scripting.Scripting;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.session.EndlessWait;
-import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.DumpLoader.Outcome;
 import dev.vedette.store.snapshot.DumpLoader.Purpose;
@@ -68,10 +66,7 @@ public final class Reload {
 
     private void load(Call call, boolean flush, boolean merge) {
         ServerState server = call.server;
-        Session session = call.session();
-        Dispatcher dispatcher = call.dispatcher();
-        Session.Wait waiting = new EndlessWait();
-        call.waitFor(waiting);
+        PendingReply reply = new PendingReply(call);
         String history = server.replication.replid();
         server.pauses.begin(Pauses.Purpose.RELOAD, Long.MAX_VALUE, false);
         loader.file(
@@ -84,15 +79,7 @@ public final class Reload {
                     if (done) {
                         server.log.log(WARNING, "DB reloaded by DEBUG RELOAD");
                     }
-                    if (session.waiting != waiting) {
-                        return; // the client has gone
-                    }
-                    if (done) {
-                        session.replies().ok();
-                    } else {
-                        session.replies().error(FAILED);
-                    }
-                    dispatcher.endWait(session);
+                    reply.complete(done ? null : FAILED);
                 });
     }
 

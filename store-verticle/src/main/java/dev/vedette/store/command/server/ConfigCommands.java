@@ -9,15 +9,13 @@ import static dev.vedette.store.command.CommandFlag.STALE;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
-import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.command.acl.Users;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.Directive;
 import dev.vedette.store.config.Directives;
 import dev.vedette.store.session.Args;
-import dev.vedette.store.session.EndlessWait;
-import dev.vedette.store.session.Session;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -135,22 +133,11 @@ public final class ConfigCommands {
 
     /** A client that has moved the server connects to the new address as soon as it has the reply. */
     private static void answerWhenListening(Call call) {
-        Session session = call.session();
-        Dispatcher dispatcher = call.dispatcher();
-        Session.Wait waiting = new EndlessWait();
-        call.waitFor(waiting);
-        call.server.listening.onComplete(moved -> {
-            if (session.waiting != waiting) {
-                return;
-            }
-            if (moved.succeeded()) {
-                session.replies().ok();
-                dispatcher.endWait(session);
-            } else {
-                dispatcher.endWait(
-                        session, "ERR CONFIG SET failed - " + moved.cause().getMessage());
-            }
-        });
+        PendingReply reply = new PendingReply(call);
+        call.server.listening.onComplete(moved -> reply.complete(
+                moved.succeeded()
+                        ? null
+                        : "ERR CONFIG SET failed - " + moved.cause().getMessage()));
     }
 
     private static void resetStat(Call call) {
