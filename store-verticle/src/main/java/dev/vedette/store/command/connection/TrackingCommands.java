@@ -8,7 +8,9 @@ import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.TrackingMode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** CLIENT TRACKING and its kin: a client asks to hear when keys change that it has read. */
@@ -108,7 +110,15 @@ final class TrackingCommands {
     }
 
     private static @Nullable String overlap(@Nullable TrackingMode before, List<byte[]> prefixes) {
+        List<byte[]> all = new ArrayList<>(prefixes);
+        if (before != null) {
+            before.prefixes.forEach(old -> all.add(old.bytes()));
+        }
+        Set<ByteKey> overlapping = withOverlap(all);
         for (int i = 0; i < prefixes.size(); i++) {
+            if (!overlapping.contains(new ByteKey(prefixes.get(i)))) {
+                continue;
+            }
             for (ByteKey old : before == null ? List.<ByteKey>of() : before.prefixes) {
                 if (overlap(old.bytes(), prefixes.get(i))) {
                     return overlapping(prefixes.get(i), "an existing prefix", old.bytes());
@@ -121,6 +131,22 @@ final class TrackingCommands {
             }
         }
         return null;
+    }
+
+    /** Those that overlap with another. In sorted order a prefix is followed by all that begin with it. */
+    private static Set<ByteKey> withOverlap(List<byte[]> prefixes) {
+        prefixes.sort(Arrays::compareUnsigned);
+        Set<ByteKey> found = new HashSet<>();
+        ByteKey shortest = null;
+        for (byte[] prefix : prefixes) {
+            if (shortest != null && overlap(shortest.bytes(), prefix)) {
+                found.add(shortest);
+                found.add(new ByteKey(prefix));
+            } else {
+                shortest = new ByteKey(prefix);
+            }
+        }
+        return found;
     }
 
     private static boolean overlap(byte[] a, byte[] b) {
