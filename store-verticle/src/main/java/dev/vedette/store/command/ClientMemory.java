@@ -144,7 +144,7 @@ public final class ClientMemory {
         }
         List<Session> largest = new ArrayList<>();
         for (Session session : clients.all()) {
-            if (session.kind == Session.Kind.NORMAL && session.noEvict == spared && !session.closing) {
+            if (session.kind == Session.Kind.NORMAL && session.noEvict == spared) {
                 largest.add(session);
             }
         }

@@ -338,6 +338,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
         }
         pinned = true;
         output.flushNow();
+        output.readOn();
         from.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         socket.pause();
         Buffer unread = Buffer.buffer(input.handOver());

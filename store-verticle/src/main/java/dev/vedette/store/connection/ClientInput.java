@@ -203,6 +203,7 @@ final class ClientInput {
             return;
         }
         keep(bytes, batchAt, end);
+        output.readOn();
     }
 
     /** Runs the next command; false when there is none that could run now. */
@@ -322,6 +323,7 @@ final class ClientInput {
         }
         if (!ended) {
             output.flushWithChanges();
+            output.readOn();
         }
         if (endsAfterInput) {
             endsAfterInput = false;

@@ -40,6 +40,8 @@ final class ClientOutput implements Replies.Outlet {
     private boolean flushing;
     private boolean closed;
     private boolean readingStopped;
+    /** Reading goes on when the commands that were read before have run. */
+    private boolean readingDue;
     /** It has left too much unread, and is closed when the command under way has ended. */
     private boolean overLimit;
 
@@ -307,11 +309,19 @@ final class ClientOutput implements Replies.Outlet {
         writePieces();
         if (readingStopped && pendingBytes() < unreadBytesMax() / 2) {
             readingStopped = false;
-            path.setReading(true);
+            readingDue = true;
             connection.resume();
         }
         if (pieces.isEmpty() && client.closing) {
             flush();
+        }
+    }
+
+    /** The waiting commands have had their turn. To read before that would take in requests faster than they are answered. */
+    void readOn() {
+        if (readingDue && !readingStopped && !closed) {
+            readingDue = false;
+            path.setReading(true);
         }
     }
 

@@ -245,6 +245,8 @@ final class Clients {
         log(
                 Level.DEBUG,
                 "Client closed connection id=" + connection.session().id() + " addr=" + connection.remoteAddress());
+        dispatcher.discard(
+                connection.session()); // the session may outlive its socket, and its queue is counted no more
         dispatcher.forget(connection.session());
     }
 
