@@ -60,7 +60,11 @@ class SmallMachineIT {
     }
 
     private String ask(String command) throws IOException {
-        return RunningProgram.ask(port, command + "\r\n", "\r\n");
+        try {
+            return RunningProgram.ask(port, command + "\r\n", "\r\n");
+        } catch (IOException lost) {
+            throw new IOException(server.out() + server.err(), lost);
+        }
     }
 
     /** Sends until the server takes no more, or hangs up. */

@@ -88,9 +88,14 @@ class UnloadableSyncIT {
             try (Talk below = lower.talk()) {
                 assertEquals("1", below.text("GET", "own"));
             }
-            try (Stream<Path> files = Files.list(replica.file("."))) {
-                assertTrue(files.noneMatch(file -> file.getFileName().toString().startsWith("temp-")));
-            }
+            Awaitility.await("the last transfer's file is removed")
+                    .atMost(LIMIT)
+                    .until(() -> {
+                        try (Stream<Path> files = Files.list(replica.file("."))) {
+                            return files.noneMatch(
+                                    file -> file.getFileName().toString().startsWith("temp-"));
+                        }
+                    });
         }
     }
 

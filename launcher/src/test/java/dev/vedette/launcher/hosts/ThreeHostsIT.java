@@ -156,6 +156,7 @@ class ThreeHostsIT {
     void theMastersHostIsCutOffForNinetySeconds() throws Exception {
         List<String> before = new ArrayList<>();
         for (int host = 1; host <= HOSTS; host++) {
+            awaitNoHostMissed(host);
             before.add(family.logOf(host, "server"));
         }
         long began = System.nanoTime();
@@ -178,6 +179,14 @@ class ThreeHostsIT {
             assertTellsOfCut(1, before.get(0), other);
             assertTellsOfCut(other, before.get(other - 1), 1);
         }
+    }
+
+    /** The bus is whole before the log says so, and a host that is still missed would not be named again. */
+    private static void awaitNoHostMissed(int host) {
+        Eventually.holds("server " + host + " misses no host", () -> {
+            String log = family.logOf(host, "server");
+            assertFalse(log.lastIndexOf("does not reach") > log.lastIndexOf("these are all hosts"), log);
+        });
     }
 
     /** A server names a missing host once, and its return once; {@code before} is its log from before the cut. */

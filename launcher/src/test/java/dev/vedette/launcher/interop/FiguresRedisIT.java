@@ -96,7 +96,9 @@ class FiguresRedisIT {
 
     /** A server that has counted nothing yet: the test may have asked it while it was loading, which is an error. */
     private static Node start(Servers servers, Maker maker, String... config) throws IOException {
-        Node node = servers.start(maker, config);
+        String[] withOneThread = Arrays.copyOf(config, config.length + 1);
+        withOneThread[config.length] = "io-threads 1";
+        Node node = servers.start(maker, withOneThread);
         try (Talk client = node.talk()) {
             client.text("CONFIG", "RESETSTAT");
         }

@@ -61,6 +61,10 @@ class ReplicationReportsTest {
 
     @Test
     void whatIsHeldForLinksThatMayBeCutIsToldApart() {
+        server.state
+                .replication
+                .replicas()
+                .put(9L, new ToStore.ReplicaProgress(9, "127.0.0.1", 6380, ToStore.ReplicaStatus.ONLINE, 0, -1, 0, 0));
         server.store.reports.take(new BacklogState(true, 1, 5_000_000, 3_000_000, Long.MAX_VALUE, 16_384));
         assertEquals("3000000", info("memory", "mem_replication_retained"));
         assertEquals("2000000", info("memory", "mem_total_replication_buffers"));
@@ -68,6 +72,8 @@ class ReplicationReportsTest {
         assertEquals("" + (2_000_000 - 1_048_576), info("memory", "mem_clients_slaves"));
         assertEquals("" + (5_000_000 - 1_048_576), info("memory", "mem_not_counted_for_evict"));
         assertTrue(Long.parseLong(info("memory", "used_memory_overhead")) > 5_000_000);
+        server.state.replication.replicas().clear();
+        assertEquals("0", info("memory", "mem_clients_slaves"));
     }
 
     @Test
