@@ -88,7 +88,10 @@ class Client:
         parts = []
         seen = b""
         while missing > 0:
-            part = self.socket.recv(1 << 20)
+            try:
+                part = self.socket.recv(1 << 20)
+            except TimeoutError:
+                raise SystemExit("%s did not answer %s" % (self.server.name, line.text)) from None
             if not part and "ends" in line.signs:
                 break
             if not part:

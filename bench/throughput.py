@@ -6,7 +6,7 @@ Both servers run all the time and the rounds alternate between them; figures are
 load generator and server share the cores. Replies are checked: what each command must have left behind is asked for.
 
 Usage: bench/throughput.py [--rounds N, default 5] [--commands get,set,...] [--pipelines 1,16,64] [--sizes 3,256]
-                           [--other PROGRAM, a further server with redis-server's command line, shown beside]
+                           [--other PROGRAM, a further server with redis-server's command line, shown beside; may be repeated]
 """
 import argparse
 import math
@@ -125,13 +125,13 @@ def main():
     options.add_argument("--commands", default=",".join(COMMANDS))
     options.add_argument("--pipelines", default="1,16,64")
     options.add_argument("--sizes", default="3,256")
-    options.add_argument("--other")
+    options.add_argument("--other", action="append", default=[])
     asked = options.parse_args()
     sizes = [int(size) for size in asked.sizes.split(",")]
     pipelines = [int(pipeline) for pipeline in asked.pipelines.split(",")]
+    others = [servers.Server("other", program) for program in asked.other]
     vedette, redis = servers.both()
-    others = [servers.Server("other", asked.other)] if asked.other else []
-    everyone = [vedette, redis] + others
+    everyone = [vedette, redis] + [other.warmed_up() for other in others]
     cells = {}
     try:
         for size in sizes:
@@ -161,8 +161,8 @@ def main():
             " and two sizes." % asked.rounds)
     print()
     report.show(rows)
-    for other in others:
-        print("\nbeside " + asked.other)
+    for program, other in zip(asked.other, others):
+        print("\nbeside " + program)
         report.show(summary(cells, pipelines, vedette, other))
 
 
