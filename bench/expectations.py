@@ -17,8 +17,9 @@ SENTENCES = (
     "With one command at a time it is as fast as redis-server ({Throughput and CPU/P=1: mean throughput/ratio} of its"
     " throughput, {Throughput and CPU/P=1: least throughput of a cell/ratio} for the command that does worst), with"
     " sixty-four in a pipeline {Throughput and CPU/P=64: mean throughput/ratio} times as fast.",
-    "Latencies are like Redis's in the middle and worse at the edge: the slowest hundredth of requests takes"
-    " {Latency at half of the maximum rate/p99 steady/ratio} times as long.",
+    "The slowest hundredth of requests takes"
+    " {Latency at half of the maximum rate/p99 steady/ratio} of Redis's time under steady load, but"
+    " {Synchronizing a replica/p99 while it is synchronized, filled/ratio} times as long while a replica is synchronized.",
     "A million short strings take {Resident memory/1,000,000 keys, values of 3 bytes/ratio} of Redis's memory, since an"
     " empty server takes {Resident memory/an empty server/ours} MB; above that, 100,000 small hashes take"
     " {Resident memory/100,000 hashes of 10 fields/ratio} of what they take there.",

@@ -280,6 +280,7 @@ HEAD = """# Small machines that are full
 
 Written by `make bench-limits` on %s. Each machine is simulated: `-XX:MaxRAM` tells the JVM its size, and a process whose own
 memory exceeds it is ended at once, as the kernel would. "Served" is another client that sends PING a hundred times a second.
+The memory of a child that redis-server forks is not counted.
 
 | machine | filled by | server | served meanwhile | refused | afterwards | most memory |
 |---:|---|---|---|---|---|---:|

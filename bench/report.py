@@ -187,7 +187,8 @@ def write_page():
     sections.update({TITLES.get(name, name): section(name, result) for name, result in results.items()})
     page = ["# Benchmarks", "", expectations.expectations(sections), "",
             "Written by `make bench`. Ratios are Vedette / redis-server from the same run, alternating; load generator"
-            " and server share the machine. Differences under 15 % are noise.", "",
+            " and server share the machine. Differences under 15 % are noise. Sections of different dates may come from"
+            " machines of different speed.", "",
             "| | |", "|---|---|",
             "| Machine | %s |" % machine(),
             "| Redis | %s |" % first_line("redis-server", "--version"),
