@@ -33,6 +33,8 @@ public final class StreamValue extends Value {
 
     private static final StreamBlock[] NONE = new StreamBlock[0];
     private static final int ID_BYTES = 16;
+    /** The size may be asked after each command, so that of more groups is estimated from a sample. */
+    private static final int MEASURED_GROUPS_MAX = 1024;
 
     private StreamBlock[] blocks = NONE;
     private int head;
@@ -79,8 +81,9 @@ public final class StreamValue extends Value {
     @Override
     public long memoryBytes() {
         long bytes = 160 + 4L * blocks.length + blockBytes;
-        for (StreamGroup group : groups) {
-            bytes += group.memoryBytes();
+        int step = Math.ceilDiv(groups.size(), MEASURED_GROUPS_MAX);
+        for (int i = 0; i < groups.size(); i += step) {
+            bytes += groups.get(i).memoryBytes() * Math.min(step, groups.size() - i);
         }
         return bytes;
     }
