@@ -192,6 +192,19 @@ final class HostWatch {
                 deaf.put(node, place.getPort());
             }
         });
+        // A member that is silent at its own port as well is behind a cut, not a firewall; Hazelcast will drop it.
+        Map<InetSocketAddress, String> own = new HashMap<>();
+        for (Member member : members) {
+            String node = String.valueOf(member.getAttribute(ClusterMember.BUS_NODE));
+            if (deaf.containsKey(node)) {
+                own.put(member.getSocketAddress(), node);
+            }
+        }
+        PortProbe.connect(own.keySet(), PATIENCE).forEach((place, answer) -> {
+            if (answer != Answer.STRANGER) {
+                deaf.remove(own.get(place));
+            }
+        });
         return deaf;
     }
 
