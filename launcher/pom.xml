@@ -10,19 +10,22 @@
   <artifactId>launcher</artifactId>
   <name>Vedette: launcher</name>
 
+  <!-- In the order of the class path: what a server reads comes first, as each jar that is opened stays in memory. -->
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
-    <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-io_uring</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-io_uring</artifactId><classifier>linux-aarch_64</classifier></dependency>
+    <!-- Not used. Vert.x looks for it at the first connection, and a search in vain opens every jar. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-haproxy</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
+    <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
@@ -65,6 +68,17 @@
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+          <!-- Otherwise Netty looks for them in every jar, and each process loads a temporary copy of its own. -->
+          <execution>
+            <id>native-transports</id><phase>package</phase><goals><goal>unpack-dependencies</goal></goals>
+            <configuration>
+              <includeArtifactIds>netty-transport-native-epoll,netty-transport-native-io_uring</includeArtifactIds>
+              <includes>META-INF/native/*.so</includes>
+              <overWriteReleases>true</overWriteReleases>
+              <fileMappers><org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/></fileMappers>
+              <outputDirectory>${project.build.directory}/dist/lib/native</outputDirectory>
             </configuration>
           </execution>
         </executions>

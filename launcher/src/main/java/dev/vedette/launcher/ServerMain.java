@@ -64,6 +64,7 @@ public final class ServerMain {
             new SentinelMain(log).run(commandLine);
             return;
         }
+        ProcessLog.install(log);
         CompletableFuture<Void> preloaded = Preloading.begin();
         ServerConfig config = parse(commandLine);
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
@@ -74,11 +75,9 @@ public final class ServerMain {
         if (config.getBool("syslog-enabled")) {
             log.sendTo(new Syslog(config.getString("syslog-ident"), config.getString("syslog-facility")));
         }
-        ProcessLog.install(log);
         MemoryWatch.begin(log, ProcessEnd::exit);
         Banner.starting(log, arguments.length > 0);
-        preloaded.join();
-        start(config, clusterFile(commandLine, log));
+        start(config, clusterFile(commandLine, log), preloaded);
     }
 
     private ServerConfig parse(CommandLine commandLine) {
@@ -117,7 +116,7 @@ public final class ServerMain {
         }
     }
 
-    private void start(ServerConfig config, @Nullable ClusterFile cluster) {
+    private void start(ServerConfig config, @Nullable ClusterFile cluster, CompletableFuture<Void> preloaded) {
         boolean hasPort = config.getInt("port") != 0 || config.getInt("tls-port") != 0;
         if ((!hasPort || config.bindAddresses().isEmpty())
                 && config.getString("unixsocket").isEmpty()) {
@@ -125,6 +124,7 @@ public final class ServerMain {
             exit(1);
         }
         Vertx vertx = NodeVertx.start(1, log);
+        preloaded.join();
         ServerNode node = ServerNode.of(vertx, config, log, ProcessEnd::exit);
         node.start().onFailure(cause -> fail(config, cause)).onSuccess(serving -> {
             WarmUpSwitch.obey(config, node, log);

@@ -159,6 +159,7 @@ final class StartUpCaches {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         kind.options().forEach(options -> command.add("@" + lib.resolve("jvm/" + options + ".options")));
+        command.add("-Djava.library.path=" + lib.resolve("native"));
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", lib.resolve("launcher.jar").toString(), kind.mainClass()));
         command.addAll(arguments);

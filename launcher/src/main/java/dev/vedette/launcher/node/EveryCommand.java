@@ -1,5 +1,6 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.wire.file.Resources;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.syntax.ByteText;
@@ -90,10 +91,7 @@ final class EveryCommand {
 
     /** The table's rows, but for those of sentinels and those that take long. */
     static List<String> rows() throws IOException {
-        try (InputStream table = EveryCommand.class.getResourceAsStream(TABLE)) {
-            if (table == null) {
-                throw new IOException("no " + TABLE);
-            }
+        try (InputStream table = Resources.open(EveryCommand.class, TABLE)) {
             return new String(table.readAllBytes(), StandardCharsets.US_ASCII)
                     .lines()
                     .takeWhile(line -> !line.equals(SENTINEL))

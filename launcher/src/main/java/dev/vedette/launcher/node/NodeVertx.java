@@ -3,6 +3,8 @@ package dev.vedette.launcher.node;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.internal.VertxBootstrap;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Makes the Vert.x instance of a process: one event loop per node, and nothing started that a node does not need. */
@@ -21,13 +23,15 @@ public final class NodeVertx {
         if (choice.note() != null) {
             log.log(System.Logger.Level.WARNING, choice.note());
         }
-        log.log(
-                System.Logger.Level.DEBUG,
-                "Network transport: " + choice.transport().name());
-        return Vertx.builder()
-                .with(options(nodes))
-                .withTransport(choice.transport())
-                .build();
+        log.log(System.Logger.Level.DEBUG, "Network transport: " + choice.name());
+        // With both lists given, Vert.x does not open every jar in search of services.
+        return VertxBootstrap.create()
+                .options(options(nodes))
+                .transport(choice.transport())
+                .serviceProviders(List.of())
+                .verticleFactories(List.of())
+                .init()
+                .vertx();
     }
 
     /** Options for any Vert.x instance of ours. */

@@ -1,28 +1,34 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.thread.Scheduling;
+import io.netty.channel.ChannelInitializer;
+import java.lang.foreign.Arena;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Initializes the slow parts of the JDK that every server needs on a second processor, while the main thread reads the
- * configuration and opens the jars.
+ * Initializes the slow parts of Netty and the JDK that every server needs on a second processor, in the order in which they
+ * are needed, while the main thread reads the configuration and starts Vert.x.
  */
 public final class Preloading {
 
     private Preloading() {}
 
     /**
-     * Begins it. Wait for the result before Netty starts: the classes of native memory depend on one another, and two threads that
-     * initialize them in different orders can deadlock. What Netty has no part in goes on afterwards.
+     * Begins it, once Netty's logging is set up. Wait for the result before the store starts: the classes of native memory depend on
+     * one another, and two threads that initialize them in different orders can deadlock. The rest goes on afterwards.
      */
     public static CompletableFuture<Void> begin() {
+        nameSelectors();
         CompletableFuture<Void> shared = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("vedette-preload").start(() -> {
             try {
-                initializeShared();
+                TransportChoice.of();
+                initializeNativeMemory();
                 shared.complete(null);
+                // The JDK's reader of annotations, which Netty asks about each handler.
+                var _ = ChannelInitializer.class.getAnnotations();
                 Keyspace.prepare();
             } catch (RuntimeException | Error failure) {
                 // Whoever needs the part that failed meets the failure again, and reports it.
@@ -32,10 +38,18 @@ public final class Preloading {
         return shared;
     }
 
-    private static void initializeShared() {
-        // The security providers: for the seed, and for the temporary files of Netty's native libraries.
-        KeyHash.of(new byte[0], 0, 0);
-        // The native linker, and with it the generator of method handles' classes.
-        Scheduling.prepare();
+    /** Names the JDK's own choice, which it makes only after it has looked for another in every jar. */
+    private static void nameSelectors() {
+        if (System.getProperty("os.name", "").equals("Linux")) {
+            System.getProperties()
+                    .putIfAbsent("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");
+        }
+    }
+
+    private static void initializeNativeMemory() {
+        try (Arena arena = Arena.ofConfined()) {
+            arena.allocate(ValueLayout.JAVA_LONG).set(ValueLayout.JAVA_LONG, 0, 0);
+        }
+        Linker.nativeLinker().defaultLookup();
     }
 }

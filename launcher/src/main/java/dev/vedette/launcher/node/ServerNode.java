@@ -82,7 +82,7 @@ public final class ServerNode {
         NodeFacts facts = new NodeFacts(
                 Version.VEDETTE,
                 Installation.program("vedette-server").toString(),
-                TransportChoice.of().transport().name(),
+                TransportChoice.of().name(),
                 ProcessHandle.current().pid(),
                 () -> warmUp);
         return new StoreVerticle(addresses, config, facts, log, new ServerProcess() {

@@ -1,16 +1,23 @@
 package dev.vedette.launcher.node;
 
-import io.vertx.core.transport.Transport;
+import io.vertx.core.impl.transports.EpollTransport;
+import io.vertx.core.impl.transports.IoUringTransport;
+import io.vertx.core.impl.transports.NioTransport;
+import io.vertx.core.spi.transport.Transport;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Which of the kernel's ways to wait for sockets the process uses: io_uring where it works, else epoll, else plain NIO.
+ * Only that one is loaded; the constants of {@link io.vertx.core.transport.Transport} load all of them.
  *
+ * @param name as INFO shows it
  * @param transport what Vert.x is to be built with
  * @param note a line for the log when the choice is not what was asked for, or null
  */
-record TransportChoice(Transport transport, @Nullable String note) {
+record TransportChoice(
+        String name, Transport transport, @Nullable String note) {
 
     /** System property that names one: {@code io_uring}, {@code epoll} or {@code nio}; also as an environment variable. */
     private static final String PROPERTY = "vedette.transport";
@@ -36,36 +43,37 @@ record TransportChoice(Transport transport, @Nullable String note) {
             System.setProperty(ARMED_POLLS, "false"); // before Netty's io_uring is looked at for the first time
         }
         String wanted = System.getProperty(PROPERTY, System.getenv().getOrDefault(VARIABLE, ""));
-        return switch (wanted.toLowerCase(Locale.ROOT)) {
-            case "nio" -> new TransportChoice(Transport.NIO, null);
-            case "epoll" -> orNio(Transport.EPOLL);
-            case "io_uring" -> orNio(Transport.IO_URING);
+        String name = wanted.toLowerCase(Locale.ROOT);
+        return switch (name) {
+            case "nio" -> nio(null);
+            case "epoll", "io_uring" -> orNio(name);
             default -> best();
         };
     }
 
     private static TransportChoice best() {
-        Transport ioUring = Transport.IO_URING;
-        if (ioUring != null && ioUring.available()) {
-            return new TransportChoice(ioUring, null);
+        for (String name : List.of("io_uring", "epoll")) {
+            TransportChoice choice = orNio(name);
+            if (choice.note() == null) {
+                return choice;
+            }
         }
-        Transport epoll = Transport.EPOLL;
-        if (epoll != null && epoll.available()) {
-            return new TransportChoice(epoll, null);
-        }
-        return new TransportChoice(Transport.NIO, null);
+        return nio(null);
     }
 
-    private static TransportChoice orNio(@Nullable Transport transport) {
-        if (transport == null) {
-            return new TransportChoice(Transport.NIO, "The transport asked for is not part of this build, using nio");
-        }
-        if (!transport.available()) {
-            return new TransportChoice(
-                    Transport.NIO,
-                    "The transport " + transport.name() + " does not work here (" + transport.unavailabilityCause()
+    private static TransportChoice orNio(String name) {
+        try {
+            Transport transport = name.equals("epoll") ? new EpollTransport() : new IoUringTransport();
+            return transport.isAvailable()
+                    ? new TransportChoice(name, transport, null)
+                    : nio("The transport " + name + " does not work here (" + transport.unavailabilityCause()
                             + "), using nio");
+        } catch (LinkageError missing) {
+            return nio("The transport asked for is not part of this build, using nio");
         }
-        return new TransportChoice(transport, null);
+    }
+
+    private static TransportChoice nio(@Nullable String note) {
+        return new TransportChoice("nio", NioTransport.INSTANCE, note);
     }
 }

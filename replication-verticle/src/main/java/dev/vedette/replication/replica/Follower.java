@@ -79,7 +79,7 @@ public final class Follower {
 
     /** New settings are in force; a link under way goes on with the old ones. */
     public void configure(ReplicationConfig newConfig) {
-        boolean mayHelp = !newConfig.equals(config);
+        boolean mayHelp = pauses.isRepeating() && !newConfig.equals(config);
         config = newConfig;
         if (mayHelp) {
             askNow();

@@ -1,5 +1,6 @@
 package dev.vedette.store.change;
 
+import dev.vedette.store.machine.Entropy;
 import dev.vedette.wire.bus.StreamIdentity;
 import dev.vedette.wire.bus.ToStore.BacklogState;
 import dev.vedette.wire.bus.ToStore.LinkState;
@@ -8,7 +9,6 @@ import dev.vedette.wire.bus.ToStore.ReplicaProgress;
 import dev.vedette.wire.bus.ToStore.ReplicaStatus;
 import dev.vedette.wire.bus.ToStore.SyncCounts;
 import io.vertx.core.net.NetSocket;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * who follows it and how far they have come. The replication verticle reports; the store decides the role.
  */
 public final class ReplicationState {
-
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private String replid = newReplid();
     private String replid2 = StreamIdentity.NO_REPLID;
@@ -72,8 +70,7 @@ public final class ReplicationState {
 
     /** 40 random hexadecimal characters. */
     public static String newReplid() {
-        byte[] random = new byte[20];
-        RANDOM.nextBytes(random);
+        byte[] random = Entropy.bytes(20);
         return HexFormat.of().formatHex(random);
     }
 

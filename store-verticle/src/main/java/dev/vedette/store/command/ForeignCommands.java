@@ -1,11 +1,6 @@
 package dev.vedette.store.command;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.vedette.wire.file.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,11 +59,6 @@ public final class ForeignCommands {
     }
 
     private static List<String> lines() {
-        try (InputStream file = Objects.requireNonNull(ForeignCommands.class.getResourceAsStream(FILE), FILE);
-                BufferedReader lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.US_ASCII))) {
-            return lines.lines().filter(line -> !line.startsWith("#")).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.lines(ForeignCommands.class, FILE);
     }
 }

@@ -1,14 +1,8 @@
 package dev.vedette.store.keyspace;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import dev.vedette.store.machine.ProcessLimits;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
+import dev.vedette.store.machine.SystemCall;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.lang.ref.Cleaner;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -55,20 +49,12 @@ final class NativeMemory {
 
     /** The system's calls, found when the first range is asked for. */
     private static final class Calls {
-        static final MethodHandle MMAP =
-                call("mmap", JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG);
-        static final MethodHandle MUNMAP = call("munmap", JAVA_INT, JAVA_LONG, JAVA_LONG);
-        static final MethodHandle MPROTECT = call("mprotect", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
-        static final MethodHandle MADVISE = call("madvise", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
+        static final SystemCall MMAP = new SystemCall("mmap");
+        static final SystemCall MUNMAP = new SystemCall("munmap");
+        static final SystemCall MPROTECT = new SystemCall("mprotect");
+        static final SystemCall MADVISE = new SystemCall("madvise");
 
         private Calls() {}
-
-        @SuppressWarnings("restricted")
-        private static MethodHandle call(String name, MemoryLayout answer, MemoryLayout... arguments) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(
-                    linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(answer, arguments));
-        }
     }
 
     /** Where large ranges go back, which takes a while. */
@@ -97,11 +83,7 @@ final class NativeMemory {
             for (long at = 0; !MAC && used > PIECE_BYTES && at < used; at += PIECE_BYTES) {
                 advise(from + at, Math.min(PIECE_BYTES, used - at), MADV_DONTNEED);
             }
-            try {
-                int unusedOutcome = (int) Calls.MUNMAP.invokeExact(from, bytes);
-            } catch (Throwable impossible) {
-                throw wrapped(impossible);
-            }
+            Calls.MUNMAP.succeeds(from, bytes, 0);
         }
     }
 
@@ -128,14 +110,10 @@ final class NativeMemory {
         if (LINUX || MAC) {
             long most = ProcessLimits.addressBytesLeft() / 4;
             for (long bytes = Math.min(wanted, most & -RESERVED_BYTES_MIN); bytes >= RESERVED_BYTES_MIN; bytes /= 2) {
-                try {
-                    long from = (long) Calls.MMAP.invokeExact(
-                            0L, bytes + HUGE_PAGE_BYTES, PROT_READ, MAP_PRIVATE_ANONYMOUS_NORESERVE, -1, 0L);
-                    if (from != FAILED) {
-                        return new NativeMemory(new Range(from, bytes + HUGE_PAGE_BYTES));
-                    }
-                } catch (Throwable impossible) {
-                    throw wrapped(impossible);
+                long from =
+                        Calls.MMAP.call(0, bytes + HUGE_PAGE_BYTES, PROT_READ, MAP_PRIVATE_ANONYMOUS_NORESERVE, -1, 0);
+                if (from != FAILED) {
+                    return new NativeMemory(new Range(from, bytes + HUGE_PAGE_BYTES));
                 }
             }
         }
@@ -158,14 +136,8 @@ final class NativeMemory {
      */
     boolean makeWritable(long end) {
         if (end > writableBytes) {
-            try {
-                int refused =
-                        (int) Calls.MPROTECT.invokeExact(address + writableBytes, end - writableBytes, PROT_READ_WRITE);
-                if (refused != 0) {
-                    return false;
-                }
-            } catch (Throwable impossible) {
-                throw wrapped(impossible);
+            if (!Calls.MPROTECT.succeeds(address + writableBytes, end - writableBytes, PROT_READ_WRITE)) {
+                return false;
             }
             writableBytes = end;
         }
@@ -212,15 +184,7 @@ final class NativeMemory {
     }
 
     private static void advise(long from, long length, int advice) {
-        try {
-            // A refusal costs speed or memory, but nothing is wrong.
-            int unusedOutcome = (int) Calls.MADVISE.invokeExact(from, length, advice);
-        } catch (Throwable impossible) {
-            throw wrapped(impossible);
-        }
-    }
-
-    static Error wrapped(Throwable thrown) {
-        return thrown instanceof Error error ? error : new AssertionError(thrown);
+        // A refusal costs speed or memory, but nothing is wrong.
+        Calls.MADVISE.succeeds(from, length, advice);
     }
 }

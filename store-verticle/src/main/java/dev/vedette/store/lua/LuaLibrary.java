@@ -1,5 +1,6 @@
 package dev.vedette.store.lua;
 
+import dev.vedette.wire.file.Resources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.foreign.Arena;
@@ -26,10 +27,7 @@ final class LuaLibrary {
 
     private static SymbolLookup load() {
         String name = resource(System.getProperty("os.name"), System.getProperty("os.arch"));
-        try (InputStream content = LuaLibrary.class.getResourceAsStream("/" + name)) {
-            if (content == null) {
-                throw new IllegalStateException("no Lua library for this machine: " + name);
-            }
+        try (InputStream content = Resources.open(LuaLibrary.class, "/" + name)) {
             Path file = Files.createTempFile("vedette-", "-" + name);
             try {
                 Files.copy(content, file, StandardCopyOption.REPLACE_EXISTING);

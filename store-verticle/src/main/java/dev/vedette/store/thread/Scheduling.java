@@ -1,14 +1,11 @@
 package dev.vedette.store.thread;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.vedette.store.machine.SystemCall;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 
 /**
  * How long the calling thread waits for a processor, and how long others wait for it: sched_setattr(2), which is about a
@@ -46,18 +43,9 @@ public final class Scheduling {
     private static final int SCHED_OTHER = 0;
 
     private static final class Calls {
-        static final MethodHandle SYSCALL = syscall();
+        static final SystemCall SYSCALL = new SystemCall("syscall");
 
         private Calls() {}
-
-        @SuppressWarnings("restricted")
-        private static MethodHandle syscall() {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(
-                    linker.defaultLookup().findOrThrow("syscall"),
-                    FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG, JAVA_LONG),
-                    Linker.Option.firstVariadicArg(1));
-        }
     }
 
     private Scheduling() {}
@@ -122,16 +110,8 @@ public final class Scheduling {
     }
 
     private static void call(int number, MemorySegment attributes, long third) {
-        if (number == UNKNOWN) {
-            return;
-        }
-        try {
-            long unusedOutcome =
-                    (long) Calls.SYSCALL.invokeExact((long) number, THIS_THREAD, attributes, third, NO_FLAGS);
-        } catch (RuntimeException | Error bug) {
-            throw bug;
-        } catch (Throwable impossible) {
-            throw new AssertionError(impossible);
+        if (number != UNKNOWN) {
+            Calls.SYSCALL.call(number, THIS_THREAD, attributes.address(), third, NO_FLAGS, 0);
         }
     }
 

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** ACL and its subcommands. */
 public final class AclCommands {
 
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int PASSWORD_BITS = 256;
     private static final int PASSWORD_BITS_MAX = 4096;
     private static final int LOG_ENTRIES = 10;
@@ -337,8 +336,9 @@ public final class AclCommands {
         }
         int digits = (int) (bits + 3) / 4;
         StringBuilder password = new StringBuilder(digits);
+        SecureRandom random = new SecureRandom();
         for (int i = 0; i < digits; i++) {
-            password.append(Character.forDigit(RANDOM.nextInt(16), 16));
+            password.append(Character.forDigit(random.nextInt(16), 16));
         }
         call.out().bulk(password.toString());
     }

@@ -5,6 +5,7 @@ import dev.vedette.store.lua.Lua;
 import dev.vedette.store.lua.LuaState;
 import dev.vedette.store.lua.LuaState.Outcome;
 import dev.vedette.store.session.Args;
+import dev.vedette.wire.file.Resources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.regex.Matcher;
@@ -66,10 +67,7 @@ final class ScriptMachine {
     }
 
     private static byte[] surroundings() {
-        try (InputStream source = ScriptMachine.class.getResourceAsStream(SURROUNDINGS + ".lua")) {
-            if (source == null) {
-                throw new IllegalStateException("no " + SURROUNDINGS + ".lua");
-            }
+        try (InputStream source = Resources.open(ScriptMachine.class, SURROUNDINGS + ".lua")) {
             return source.readAllBytes();
         } catch (IOException e) {
             throw new IllegalStateException(e);

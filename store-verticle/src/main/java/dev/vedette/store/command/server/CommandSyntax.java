@@ -1,11 +1,6 @@
 package dev.vedette.store.command.server;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.vedette.wire.file.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -87,12 +82,7 @@ final class CommandSyntax {
 
     /** The lines of a table in this package, without its comments. */
     static List<String> rowsOf(String name) {
-        try (InputStream file = Objects.requireNonNull(CommandSyntax.class.getResourceAsStream(name), name);
-                BufferedReader lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.US_ASCII))) {
-            return lines.lines().filter(line -> !line.startsWith("#")).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.lines(CommandSyntax.class, name);
     }
 
     // ------------------------------------------------------------------ reading

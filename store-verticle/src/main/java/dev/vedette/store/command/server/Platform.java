@@ -1,5 +1,6 @@
 package dev.vedette.store.command.server;
 
+import dev.vedette.wire.file.Resources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -52,8 +53,8 @@ final class Platform {
     }
 
     private static String readVertxVersion() {
-        try (InputStream in = io.vertx.core.Vertx.class.getResourceAsStream("/META-INF/vertx/vertx-version.txt")) {
-            return in == null ? "unknown" : new String(in.readAllBytes(), StandardCharsets.US_ASCII).trim();
+        try (InputStream in = Resources.open(io.vertx.core.Vertx.class, "/META-INF/vertx/vertx-version.txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.US_ASCII).trim();
         } catch (IOException e) {
             return "unknown";
         }
