@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *   one size, or is free
  * </pre>
  *
- * <p>Sizes are the multiples of 8 up to 512 bytes, then eight to each doubling. A free cell is marked in its first byte
+ * <p>Sizes are the multiples of 8 up to 512 bytes, then sixteen to each doubling. A free cell is marked in its first byte
  * and chained to the next one of its page. Pages with room are chained by size; a page that is empty serves any size, and
  * the memory of a block without cells goes back to the system. Data that has shrunk unevenly is defragmented by {@link
  * #evacuate}.
@@ -30,9 +30,6 @@ final class Cells {
 
     /** The largest cell, in bytes. */
     static final int CELL_BYTES_MAX = 4608;
-
-    /** In the first byte of a cell that is free; see {@link PackedString} for the other bits. */
-    static final byte FREE = (byte) 0x80;
 
     private static final int UNIT_BYTES = 8;
     private static final int PAGE_SHIFT = 16;
@@ -58,10 +55,12 @@ final class Cells {
     /** Less free memory than this is not worth defragmenting. */
     private static final long SLACK_BYTES_MIN = 8 << 20;
 
-    /** An eighth may be free while the data changes, a thirty-second when it does not. */
+    private static final long RESTING_SLACK_BYTES_MIN = 4 << 20;
+
+    /** An eighth may be free while the data changes, a sixty-fourth when it does not. */
     private static final int SLACK_SHIFT = 3;
 
-    private static final int RESTING_SLACK_SHIFT = 5;
+    private static final int RESTING_SLACK_SHIFT = 6;
 
     /** How many entries a caller may look at, one after the other, before the first of them is shown another one. */
     private static final int VIEWS = 8;
@@ -119,6 +118,8 @@ final class Cells {
     private int leavingUnit;
     private int slackShift = SLACK_SHIFT;
     private long bytesAtLastLook;
+    /** No block could be emptied at rest, and the data has not changed since. */
+    private boolean tight;
 
     /** Cells for strings only. */
     Cells() {
@@ -140,7 +141,7 @@ final class Cells {
             return bytes + UNIT_BYTES - 1 >>> 3;
         }
         int power = 31 - Integer.numberOfLeadingZeros(bytes - 1);
-        return EXACT_CLASSES + (power - 9) * 8 + (bytes - 1 - (1 << power) >>> power - 3) + 1;
+        return EXACT_CLASSES + (power - 9) * 16 + (bytes - 1 - (1 << power) >>> power - 4) + 1;
     }
 
     private static int[] classBytes() {
@@ -465,7 +466,8 @@ final class Cells {
 
     /** Whether so much of the blocks is free that defragmentation is worthwhile. */
     private boolean isSparse() {
-        return leaving != 0 || blockBytes - bytes > Math.max(SLACK_BYTES_MIN, blockBytes >>> slackShift);
+        long least = slackShift == SLACK_SHIFT ? SLACK_BYTES_MIN : RESTING_SLACK_BYTES_MIN;
+        return leaving != 0 || blockBytes - bytes > Math.max(least, blockBytes >>> slackShift);
     }
 
     /**
@@ -475,12 +477,15 @@ final class Cells {
      * @return true when there is more to do
      */
     boolean evacuate(Mover mover, long deadlineNanos) {
-        slackShift = bytes == bytesAtLastLook ? RESTING_SLACK_SHIFT : SLACK_SHIFT;
+        boolean resting = bytes == bytesAtLastLook;
+        tight &= resting;
+        slackShift = resting ? RESTING_SLACK_SHIFT : SLACK_SHIFT;
         bytesAtLastLook = bytes;
-        while (isSparse()) {
+        while (!tight && isSparse()) {
             if (leaving == 0) {
                 int block = emptiest();
                 if (block == 0) {
+                    tight = resting;
                     return false;
                 }
                 withdraw(block);

@@ -569,7 +569,7 @@ public final class Database {
             int valueLength,
             long expireAt) {
         Cells cells = content.cells;
-        int size = PackedString.size(keyLength, valueLength, expireAt >= 0);
+        int size = PackedString.size(flags, keyLength, valueLength, expireAt >= 0);
         int present = slot < 0 ? 0 : found.place(slot);
         boolean stays =
                 present != 0 && cells.suits(present, size) && keyspace.mayOverwrite(found, cells.address(present));

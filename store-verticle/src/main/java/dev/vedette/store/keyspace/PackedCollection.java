@@ -62,7 +62,7 @@ final class PackedCollection {
         if (!(value instanceof PackableValue packable)) {
             return 0;
         }
-        int size = PackedString.size(keyLength, length(packable), ttl);
+        int size = PackedString.size(flags(packable), keyLength, length(packable), ttl);
         return size > Cells.CELL_BYTES_MAX ? 0 : Cells.bytesFor(size);
     }
 

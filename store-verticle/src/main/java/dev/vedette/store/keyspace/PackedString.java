@@ -13,29 +13,39 @@ import java.nio.ByteOrder;
  * A look at a string that is packed with its key outside of the heap, and the one place that knows how:
  *
  * <pre>
- *   0      1..3    4           5..6          7
- *   flags  access  key length  value length  [key length]  [expire]  key  value
- *   |              0xff: it                  4 bytes       8 bytes
- *   |              stands behind                           (if TTL)
- *   +-- bit 0: value is a 64-bit integer, 8 bytes
- *       bit 1: a TTL is there
- *       bit 2: OBJECT ENCODING says raw whatever the length (the string was appended to)
+ *   0      1           2..4    5..6          7
+ *   flags  key length  access  value length  [key length]  [expire]  key  value
+ *   |      0xff: it                          4 bytes       8 bytes
+ *   |      stands behind                                   (if TTL)
+ *   +-- bit 0: the short form, see below
+ *       bit 1: value is a 64-bit integer, 8 bytes
+ *       bit 2: a TTL is there
  *       bit 3: no snapshot in progress has seen it (see {@link Keyspace#mayOverwrite})
- *       bits 4 to 6: 0, or the type of the {@link PackedCollection} that the value is
- *       bit 7: a free cell (see {@link Cells})
+ *       bit 4: OBJECT ENCODING says raw whatever the length (the string was appended to)
+ *       bits 5 to 7: 0, or the type of the {@link PackedCollection} that the value is; 7: a free cell (see {@link Cells})
+ *
+ *   0..1                                                 2..4    5
+ *   flags (4 bits), value length (6), key length (6)     access  [expire]  key  value
  * </pre>
+ *
+ * <p>The short form is for keys and values of up to 63 bytes each. Raw strings and collections never have it: their length
+ * changes in place.
  *
  * <p>It stands in one of the {@link Cells}, or is a snapshot's copy. A look is good until the entry goes, and until a few
  * more have been asked for. Numbers are in little-endian order. An entry is at least eight bytes.
  */
 final class PackedString {
 
-    static final int INTEGER = 1;
-    static final int TTL = 2;
-    static final int RAW = 4;
+    static final int INTEGER = 2;
+    static final int TTL = 4;
     static final int UNSEEN = 8;
-    static final int TYPE = 0x70;
+    static final int RAW = 0x10;
+    static final int TYPE = 0xe0;
 
+    private static final int SHORT_FORM = 1;
+    private static final byte FREE = (byte) TYPE;
+    private static final int SHORT_HEADER_BYTES = 5;
+    private static final int SHORT_LENGTH_MAX = 63;
     private static final int HEADER_BYTES = 7;
     private static final int SIZE_MIN = 8;
     private static final int LONG_KEY = 0xff;
@@ -172,9 +182,20 @@ final class PackedString {
 
     // ------------------------------------------------------------------ layout
 
-    /** Bytes of an entry with such lengths; beyond what an int holds, some number above all cells'. */
-    static int size(int keyLength, int valueLength, boolean ttl) {
-        long size = (long) HEADER_BYTES + (keyLength < LONG_KEY ? 0 : 4) + (ttl ? 8 : 0) + keyLength + valueLength;
+    private static boolean fitsShortForm(int flags, int keyLength, int valueLength) {
+        return (flags & (RAW | TYPE)) == 0 && (keyLength | valueLength) <= SHORT_LENGTH_MAX;
+    }
+
+    private static boolean isShortForm(long header) {
+        return (header & SHORT_FORM) != 0;
+    }
+
+    /** Bytes of an entry with such flags and lengths; beyond what an int holds, some number above all cells'. */
+    static int size(int flags, int keyLength, int valueLength, boolean ttl) {
+        int header = fitsShortForm(flags, keyLength, valueLength)
+                ? SHORT_HEADER_BYTES
+                : HEADER_BYTES + (keyLength < LONG_KEY ? 0 : 4);
+        long size = (long) header + (ttl ? 8 : 0) + keyLength + valueLength;
         return (int) Math.max(SIZE_MIN, Math.min(size, Integer.MAX_VALUE));
     }
 
@@ -194,13 +215,18 @@ final class PackedString {
             int keyLength,
             int valueLength,
             long expireAt) {
-        boolean longKey = keyLength >= LONG_KEY;
-        long header = flags | (expireAt < 0 ? 0 : TTL) | (long) access << 8 | (long) valueLength << 40;
-        ALL.set(LONG, address, header | (longKey ? (long) LONG_KEY : keyLength) << 32);
-        long to = address + HEADER_BYTES;
-        if (longKey) {
-            ALL.set(INT, to, keyLength);
-            to += 4;
+        long header = flags | (expireAt < 0 ? 0 : TTL) | (long) access << 16;
+        long to;
+        if (fitsShortForm(flags, keyLength, valueLength)) {
+            ALL.set(LONG, address, header | SHORT_FORM | (long) valueLength << 4 | (long) keyLength << 10);
+            to = address + SHORT_HEADER_BYTES;
+        } else {
+            ALL.set(LONG, address, header | (long) Math.min(keyLength, LONG_KEY) << 8 | (long) valueLength << 40);
+            to = address + HEADER_BYTES;
+            if (keyLength >= LONG_KEY) {
+                ALL.set(INT, to, keyLength);
+                to += 4;
+            }
         }
         if (expireAt >= 0) {
             ALL.set(LONG, to, expireAt);
@@ -215,7 +241,7 @@ final class PackedString {
     }
 
     static int flags(long header) {
-        return (int) header & 0xff;
+        return (int) header & (isShortForm(header) ? INTEGER | TTL | UNSEEN : 0xff);
     }
 
     static boolean isUnseen(long address) {
@@ -231,23 +257,25 @@ final class PackedString {
     }
 
     static int valueLength(long header) {
-        return (int) (header >>> 40) & 0xffff;
+        return isShortForm(header) ? (int) header >>> 4 & SHORT_LENGTH_MAX : (int) (header >>> 40) & 0xffff;
     }
 
-    private static int shortKeyLength(long header) {
-        return (int) (header >>> 32) & 0xff;
+    private static int keyLengthByte(long header) {
+        return (int) header >>> 8 & 0xff;
     }
 
     static int keyLength(long address, long header) {
-        int length = shortKeyLength(header);
+        int length = keyLengthByte(header);
+        if (isShortForm(header)) {
+            return length >>> 2;
+        }
         return length < LONG_KEY ? length : ALL.get(INT, address + HEADER_BYTES);
     }
 
     static long keyAddress(long address, long header) {
-        return address
-                + HEADER_BYTES
-                + (shortKeyLength(header) < LONG_KEY ? 0 : 4)
-                + ((flags(header) & TTL) == 0 ? 0 : 8);
+        int headerBytes =
+                isShortForm(header) ? SHORT_HEADER_BYTES : HEADER_BYTES + (keyLengthByte(header) < LONG_KEY ? 0 : 4);
+        return address + headerBytes + ((header & TTL) == 0 ? 0 : 8);
     }
 
     static long valueAddress(long address, long header) {
@@ -261,7 +289,7 @@ final class PackedString {
 
     static long expireAt(long address) {
         long header = header(address);
-        return (flags(header) & TTL) == 0 ? -1 : ALL.get(LONG, keyAddress(address, header) - 8);
+        return (header & TTL) == 0 ? -1 : ALL.get(LONG, keyAddress(address, header) - 8);
     }
 
     /**
@@ -271,27 +299,28 @@ final class PackedString {
         long header = header(address);
         long from = keyAddress(address, header);
         long length = (long) keyLength(address, header) + valueLength(header);
-        long upToExpiry = from - address - ((flags(header) & TTL) == 0 ? 0 : 8);
+        long upToExpiry = from - address - ((header & TTL) == 0 ? 0 : 8);
         long to = target + upToExpiry + (expireAt < 0 ? 0 : 8);
         copy(from, to, length);
         if (target != address) {
             copy(address, target, upToExpiry);
         }
-        ALL.set(JAVA_BYTE, target, (byte) (flags(header) & ~TTL | (expireAt < 0 ? 0 : TTL)));
+        ALL.set(JAVA_BYTE, target, (byte) (header & ~TTL | (expireAt < 0 ? 0 : TTL)));
         if (expireAt >= 0) {
             ALL.set(LONG, to - 8, expireAt);
         }
     }
 
     static int access(long address) {
-        return (int) (header(address) >>> 8) & 0xffffff;
+        return (int) (header(address) >>> 16) & 0xffffff;
     }
 
     static void setAccess(long address, int access) {
-        ALL.set(CHAR, address + 1, (char) access);
-        ALL.set(JAVA_BYTE, address + 3, (byte) (access >>> 16));
+        ALL.set(CHAR, address + 2, (char) access);
+        ALL.set(JAVA_BYTE, address + 4, (byte) (access >>> 16));
     }
 
+    /** For a raw string or a collection. */
     static void setValueLength(long address, int length) {
         ALL.set(CHAR, address + 5, (char) length);
     }
@@ -313,7 +342,7 @@ final class PackedString {
     // ------------------------------------------------------------------ free cells
 
     static boolean isFree(long cell) {
-        return ALL.get(JAVA_BYTE, cell) == Cells.FREE;
+        return ALL.get(JAVA_BYTE, cell) == FREE;
     }
 
     /** Where the next free cell is, as {@link #markFree} has been told. */
@@ -322,7 +351,7 @@ final class PackedString {
     }
 
     static void markFree(long cell, char next) {
-        ALL.set(JAVA_BYTE, cell, Cells.FREE);
+        ALL.set(JAVA_BYTE, cell, FREE);
         ALL.set(CHAR, cell + 1, next);
     }
 

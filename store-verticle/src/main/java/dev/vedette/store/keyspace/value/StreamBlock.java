@@ -24,6 +24,8 @@ final class StreamBlock {
 
     private static final int FIRST_BYTES_MIN = 64;
     private static final int SPARE_BYTES = 256;
+    /** A block that is not full after so long gets less spare room: it would keep it for long. */
+    private static final long SLOW_MILLIS = 10_000;
 
     final long millis;
     final long sequence;
@@ -116,7 +118,7 @@ final class StreamBlock {
         int to = Listpack.HEADER_BYTES + Listpack.sizeOf(live) + Listpack.sizeOf(deleted);
         if (to != from) {
             int bytes = bytes();
-            ensure(to - from);
+            ensure(to - from, true);
             System.arraycopy(pack, from, pack, to, bytes - from);
             Listpack.grown(pack, bytes - Listpack.END_BYTES + to - from, 0);
         }
@@ -133,7 +135,7 @@ final class StreamBlock {
             room += Listpack.sizeMax(words.length(first + i));
         }
         count(live() + 1, deleted());
-        ensure(room);
+        ensure(room, id.millis() - millis > SLOW_MILLIS);
         byte[] p = pack;
         int at = Listpack.end(p);
         at = Listpack.write(p, at, same ? SAME_FIELDS : 0);
@@ -198,11 +200,12 @@ final class StreamBlock {
 
     // ------------------------------------------------------------------ room
 
-    private void ensure(long more) {
+    private void ensure(long more, boolean slow) {
         long needed = bytes() + more;
         if (needed > pack.length) {
             // Most streams are a block or two, so the spare room of the last one counts.
-            long wanted = needed + Math.max(Math.min(pack.length >>> 1, SPARE_BYTES), pack.length >>> 3);
+            int spare = Math.max(Math.min(pack.length >>> 1, SPARE_BYTES), pack.length >>> 3);
+            long wanted = needed + (slow ? spare / 3 : spare);
             pack = Arrays.copyOf(pack, (int) Math.min(wanted, Integer.MAX_VALUE - 16));
         }
     }
