@@ -36,6 +36,7 @@ final class GarbageWatch {
 
     private final Executor threads;
     private final Supplier<Result> collector;
+    private final Supplier<Result> restCollector;
     private final Runnable expander;
     private volatile boolean collecting;
     /** What the last compaction left, until the next look takes note of it. */
@@ -49,15 +50,17 @@ final class GarbageWatch {
     private long lastCommands;
     private int quietLooks;
     private boolean collectedAtRest;
-    /** A smaller heap than this is expanded when load comes, once after each compaction. */
+    /** A smaller heap than this is expanded when load comes, once after each compaction; after one at rest, any. */
     private long roomyBytes;
 
     /**
      * @param threads runs a task elsewhere than on the event loop
      * @param collector compacts the heap, and returns when that is done
+     * @param restCollector the same for a server at rest
      * @param expander makes room for the young generation
      */
-    GarbageWatch(Executor threads, Supplier<Result> collector, Runnable expander) {
+    GarbageWatch(Executor threads, Supplier<Result> collector, Supplier<Result> restCollector, Runnable expander) {
+        this.restCollector = restCollector;
         this.expander = expander;
         this.threads = threads;
         this.collector = collector;
@@ -72,8 +75,9 @@ final class GarbageWatch {
                                 .name("vedette-garbage")
                                 .start(task),
                         HeapCompaction::run,
+                        HeapCompaction::runAtRest,
                         HeapCompaction::expand)
-                : new GarbageWatch(task -> {}, HeapCompaction::run, HeapCompaction::expand);
+                : new GarbageWatch(task -> {}, HeapCompaction::run, HeapCompaction::runAtRest, HeapCompaction::expand);
     }
 
     /**
@@ -100,13 +104,12 @@ final class GarbageWatch {
             runtimeBytes = Math.max(0, left.usedBytes() - dataBytes);
             restUsedBytes = collectedAtRest ? left.usedBytes() : 0;
             restCommittedBytes = left.committedBytes();
-            roomyBytes = left.usedBytes() + HeapCompaction.YOUNG_BYTES;
+            roomyBytes = collectedAtRest ? Long.MAX_VALUE : left.usedBytes() + HeapCompaction.YOUNG_BYTES;
             restDataBytes = Math.max(restDataBytes, dataBytes);
         } else if (quietLooks == QUIET_LOOKS
                 ? isWorthItAtRest(usedBytes, committedBytes, dataBytes)
                 : usedBytes - dataBytes - runtimeBytes > BUSY_BYTES_MIN + dataBytes / BUSY_SHARE) {
-            begin();
-            collectedAtRest = quietLooks == QUIET_LOOKS;
+            begin(quietLooks == QUIET_LOOKS);
             restDataBytes = dataBytes;
         } else if (busy && committedBytes < roomyBytes) {
             roomyBytes = 0;
@@ -125,16 +128,16 @@ final class GarbageWatch {
     /** All data has become garbage at once: compacts now, unless the heap is small or a compaction runs. */
     void collect() {
         if (!collecting && lastUsedBytes > BUSY_BYTES_MIN) {
-            begin();
+            begin(false);
         }
     }
 
-    private void begin() {
+    private void begin(boolean atRest) {
         collecting = true;
-        collectedAtRest = false;
+        collectedAtRest = atRest;
         threads.execute(() -> {
             try {
-                result = collector.get();
+                result = (atRest ? restCollector : collector).get();
             } finally {
                 collecting = false;
             }

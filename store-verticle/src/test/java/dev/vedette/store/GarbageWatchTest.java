@@ -14,7 +14,14 @@ class GarbageWatchTest {
     private Result result = new Result(0, 0);
     private long commands;
     private int expansions;
-    private final GarbageWatch watch = new GarbageWatch(asked::add, () -> result, () -> expansions++);
+    private int compactionsAtRest;
+    private final GarbageWatch watch =
+            new GarbageWatch(asked::add, () -> result, this::compactAtRest, () -> expansions++);
+
+    private Result compactAtRest() {
+        compactionsAtRest++;
+        return result;
+    }
 
     private void busy(long used, long data) {
         commands += 10_000;
@@ -75,6 +82,20 @@ class GarbageWatchTest {
         finishOne(10, 14);
         rest(10, 14, 0);
         assertEquals(0, asked.size());
+    }
+
+    @Test
+    void tightensALargeHeapAtRestOnlyAndUntilLoadReturns() {
+        busy(3000, 2000);
+        finishOne(2010, 2200);
+        assertEquals(0, compactionsAtRest);
+        rest(2010, 2200, 2000);
+        finishOne(2010, 2100);
+        assertEquals(1, compactionsAtRest);
+        rest(2010, 2100, 2000);
+        busy(2100, 2000);
+        asked.forEach(Runnable::run);
+        assertEquals(1, expansions);
     }
 
     @Test

@@ -23,11 +23,19 @@ public final class HeapCompaction {
     public static final int YOUNG_BYTES = 16 << 20;
 
     private static final long SMALL_HEAP_BYTES = 32 << 20;
+    /** In a smaller heap a limit on what is free costs more than it wins. */
+    private static final long TIGHT_BYTES_MIN = 128 << 20;
+
+    private static final int REST_FREE_PERCENT = 1;
+    private static final long LARGE_HEAP_BYTES = 1 << 30;
+    /** With less than 4 % free each young collection starts a marking, which is long in a large heap. */
+    private static final int LARGE_REST_FREE_PERCENT = 5;
+
     private static final int COLLECTIONS_MAX = 200;
     /** Mixed collections are over when so many in a row have freed nothing; the first after marking never does. */
     private static final int FRUITLESS_MAX = 3;
 
-    private static final long PROGRESS_BYTES_MIN = 256 << 10;
+    private static final long PROGRESS_BYTES_MIN = 96 << 10;
     private static final int FILLER_BYTES = 32 << 10;
     /** More than the young generation of the launcher's options; a larger one is left to fill by itself. */
     private static final int FILLERS_MAX = (64 << 20) / FILLER_BYTES;
@@ -43,6 +51,21 @@ public final class HeapCompaction {
 
     /** Runs a cycle. */
     public static Result run() {
+        FreeHeap.restore();
+        return cycle();
+    }
+
+    /** Runs a cycle that leaves hardly anything free, until {@link #expand} or {@link #run}. */
+    public static Result runAtRest() {
+        long used = usedBytes();
+        if (used < TIGHT_BYTES_MIN) {
+            return run();
+        }
+        FreeHeap.limit(used < LARGE_HEAP_BYTES ? REST_FREE_PERCENT : LARGE_REST_FREE_PERCENT);
+        return cycle();
+    }
+
+    private static Result cycle() {
         System.gc();
         // What cleaners and weak references held dies one round later, which matters in a small heap only.
         int rounds = usedBytes() < SMALL_HEAP_BYTES ? 2 : 1;
@@ -54,10 +77,11 @@ public final class HeapCompaction {
     }
 
     /**
-     * Makes room for a young generation again in a small heap that has shrunk. G1 would wait with that until its pauses take
+     * Makes room for a young generation again in a heap that has shrunk. G1 would wait with that until its pauses take
      * a hundredth of the time. It grows at once for a large array, which the next collection frees.
      */
     public static void expand() {
+        FreeHeap.restore();
         Runtime heap = Runtime.getRuntime();
         if (heap.maxMemory() - heap.totalMemory() > 2L * YOUNG_BYTES) {
             unusedFiller = new byte[YOUNG_BYTES];
