@@ -1,14 +1,20 @@
 package dev.vedette.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.store.machine.ProcessLimits;
+import dev.vedette.wire.testing.Eventually;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -18,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LeanStartIT {
 
     @Test
-    void aServerDoesNotSearchTheWholeClassPath(@TempDir Path directory) throws Exception {
+    void aServerOpensAllJarsOnlyBeforeDescriptorsRunShort(@TempDir Path directory) throws Exception {
+        List<Socket> clients = new ArrayList<>();
         int port = RunningProgram.freePort();
         try (RunningProgram server =
                 RunningProgram.server(directory, "--port", Integer.toString(port), "--warm-up", "no")) {
@@ -27,7 +34,18 @@ class LeanStartIT {
             assertEquals("off", Ask.info(port, "server").get("warm_up"));
             Set<String> open = openFiles(server.pid());
             assertTrue(open.contains("vertx-core.jar"), open::toString);
-            assertFalse(open.contains("hazelcast.jar"), open::toString);
+            assertEquals(ProcessLimits.descriptors() <= 2048, open.contains("hazelcast.jar"), open::toString);
+            while (clients.size() < 300) {
+                clients.add(new Socket(InetAddress.getLoopbackAddress(), port));
+            }
+            Eventually.holds(
+                    Duration.ofSeconds(30),
+                    "all jars are open",
+                    () -> assertTrue(openFiles(server.pid()).contains("hazelcast.jar")));
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.launcher.node;
 
 import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.machine.Jars;
 import io.netty.channel.ChannelInitializer;
 import java.lang.foreign.Arena;
 import java.lang.foreign.Linker;
@@ -30,6 +31,7 @@ public final class Preloading {
                 // The JDK's reader of annotations, which Netty asks about each handler.
                 var _ = ChannelInitializer.class.getAnnotations();
                 Keyspace.prepare();
+                Jars.openOwn();
             } catch (RuntimeException | Error failure) {
                 // Whoever needs the part that failed meets the failure again, and reports it.
                 shared.complete(null);

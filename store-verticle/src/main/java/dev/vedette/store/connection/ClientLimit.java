@@ -2,6 +2,7 @@ package dev.vedette.store.connection;
 
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.machine.Jars;
 import dev.vedette.store.machine.ProcessLimits;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ final class ClientLimit {
 
     /** For listening sockets, replicas, dumps and the like, as in Redis. */
     private static final int RESERVED = 32;
+
+    private static final int FEW_DESCRIPTORS = 2048;
+    private static final int MANY_CLIENTS = 256;
 
     private final ServerState server;
     private final long descriptors;
@@ -30,10 +34,22 @@ final class ClientLimit {
         this.own = own;
     }
 
-    /** The limit of this process, as many descriptors as it has open now being its own. */
+    /** The limit of this process. Its own descriptors are those that are open now, and one for each jar. */
     static ClientLimit ofProcess(ServerState server) {
-        return new ClientLimit(
-                server, ProcessLimits.descriptors(), ProcessLimits.openDescriptors() - server.clients.count());
+        long descriptors = ProcessLimits.descriptors();
+        boolean few = descriptors <= FEW_DESCRIPTORS;
+        if (few) {
+            Jars.openAll();
+        }
+        int own = ProcessLimits.openDescriptors() - server.clients.count();
+        return new ClientLimit(server, descriptors, few ? own : own + Jars.COUNT_MAX);
+    }
+
+    /** There are so many clients now: the jars get their descriptors long before a flood could take the last. */
+    static void counted(int clients) {
+        if (clients >= MANY_CLIENTS) {
+            Jars.openAllSoon();
+        }
     }
 
     private long clientsMax() {

@@ -215,6 +215,7 @@ final class Clients {
     }
 
     private byte[] refusal(NetSocket socket, boolean unixSocket) {
+        ClientLimit.counted(server.clients.count());
         if (server.clients.count() >= server.settings.maxClients) {
             return TOO_MANY;
         }

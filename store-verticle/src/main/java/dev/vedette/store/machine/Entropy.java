@@ -11,14 +11,17 @@ import java.security.SecureRandom;
  */
 public final class Entropy {
 
+    /** Stays open: a promotion needs an id also when clients have taken all descriptors. */
+    private static final InputStream DEVICE = open("/dev/urandom");
+
     private Entropy() {}
 
     /** So many new bytes. Any thread. */
     public static byte[] bytes(int count) {
-        return bytes(count, "/dev/urandom");
+        return bytes(count, DEVICE);
     }
 
-    static byte[] bytes(int count, String device) {
+    static byte[] bytes(int count, InputStream device) {
         byte[] bytes = new byte[count];
         if (!read(device, bytes)) {
             new SecureRandom().nextBytes(bytes);
@@ -26,10 +29,18 @@ public final class Entropy {
         return bytes;
     }
 
-    private static boolean read(String device, byte[] bytes) {
-        try (InputStream in = new FileInputStream(device)) {
-            return in.readNBytes(bytes, 0, bytes.length) == bytes.length;
-        } catch (IOException noDeviceOrDescriptor) {
+    static InputStream open(String device) {
+        try {
+            return new FileInputStream(device);
+        } catch (IOException none) {
+            return InputStream.nullInputStream();
+        }
+    }
+
+    private static boolean read(InputStream device, byte[] bytes) {
+        try {
+            return device.readNBytes(bytes, 0, bytes.length) == bytes.length;
+        } catch (IOException unreadable) {
             return false;
         }
     }
