@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -125,6 +126,11 @@ class CellsTest {
             assertTrue(turns < 1_000_000);
         }
         assertTrue(keyspace.freeCellBytes() < 9 << 20, () -> keyspace.freeCellBytes() + " bytes are still free");
+        // At rest it goes further, and comes to an end again.
+        for (int look = 0; look < 2; look++) {
+            assertFalse(keyspace.defragment(System.nanoTime() + TimeUnit.MINUTES.toNanos(1)));
+        }
+        assertTrue(keyspace.freeCellBytes() <= 4 << 20, () -> keyspace.freeCellBytes() + " bytes are free at rest");
         assertFalse(keyspace.defragment(System.nanoTime()));
         assertNull(database.contradiction());
         assertEquals(expected.size(), database.size());
