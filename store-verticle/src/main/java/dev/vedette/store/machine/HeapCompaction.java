@@ -65,6 +65,11 @@ public final class HeapCompaction {
         return cycle();
     }
 
+    /** Runs a cycle that leaves as much free as the last one did. */
+    public static void purge() {
+        cycle();
+    }
+
     private static Result cycle() {
         System.gc();
         // What cleaners and weak references held dies one round later, which matters in a small heap only.

@@ -125,7 +125,7 @@ public final class MemoryCommands {
     private void purge(Call call) {
         if (purging.compareAndSet(false, true)) {
             aside.execute(() -> {
-                HeapCompaction.run();
+                HeapCompaction.purge();
                 purging.set(false);
             });
         }
