@@ -6,8 +6,6 @@ import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.syntax.ByteText;
 import dev.vedette.wire.syntax.Words;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -90,15 +88,11 @@ final class EveryCommand {
     }
 
     /** The table's rows, but for those of sentinels and those that take long. */
-    static List<String> rows() throws IOException {
-        try (InputStream table = Resources.open(EveryCommand.class, TABLE)) {
-            return new String(table.readAllBytes(), StandardCharsets.US_ASCII)
-                    .lines()
-                    .takeWhile(line -> !line.equals(SENTINEL))
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith("["))
-                    .filter(line -> !line.startsWith("long: "))
-                    .toList();
-        }
+    static List<String> rows() {
+        return Resources.lines(EveryCommand.class, TABLE).stream()
+                .takeWhile(line -> !line.equals(SENTINEL))
+                .filter(line -> !line.isEmpty() && !line.startsWith("[") && !line.startsWith("long: "))
+                .toList();
     }
 
     /**

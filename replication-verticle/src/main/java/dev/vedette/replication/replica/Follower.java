@@ -79,6 +79,7 @@ public final class Follower {
 
     /** New settings are in force; a link under way goes on with the old ones. */
     public void configure(ReplicationConfig newConfig) {
+        // In this order a start compares no records, whose first comparison takes milliseconds to link.
         boolean mayHelp = pauses.isRepeating() && !newConfig.equals(config);
         config = newConfig;
         if (mayHelp) {

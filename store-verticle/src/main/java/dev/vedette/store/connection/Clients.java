@@ -172,6 +172,7 @@ final class Clients {
         String remote = unixSocket ? server.config.getString("unixsocket") + ":0" : text(socket.remoteAddress());
         String local = unixSocket ? server.config.getString("unixsocket") + ":0" : text(socket.localAddress());
         Channel channel = internal.channelHandlerContext().channel();
+        ClientLimit.counted(server.clients.count());
         byte[] refusal = refusal(socket, unixSocket);
         if (refusal.length > 0) {
             server.stats.rejectedConnections++;
@@ -215,7 +216,6 @@ final class Clients {
     }
 
     private byte[] refusal(NetSocket socket, boolean unixSocket) {
-        ClientLimit.counted(server.clients.count());
         if (server.clients.count() >= server.settings.maxClients) {
             return TOO_MANY;
         }
