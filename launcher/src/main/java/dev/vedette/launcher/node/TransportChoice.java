@@ -1,7 +1,6 @@
 package dev.vedette.launcher.node;
 
 import io.vertx.core.impl.transports.EpollTransport;
-import io.vertx.core.impl.transports.IoUringTransport;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.spi.transport.Transport;
 import java.util.List;
@@ -63,7 +62,7 @@ record TransportChoice(
 
     private static TransportChoice orNio(String name) {
         try {
-            Transport transport = name.equals("epoll") ? new EpollTransport() : new IoUringTransport();
+            Transport transport = name.equals("epoll") ? new EpollTransport() : new OneRingTransport();
             return transport.isAvailable()
                     ? new TransportChoice(name, transport, null)
                     : nio("The transport " + name + " does not work here (" + transport.unavailabilityCause()
