@@ -8,6 +8,7 @@ them over the hour. At the end all three servers must have the same DEBUG DIGEST
 """
 import argparse
 import concurrent.futures
+import math
 import random
 import time
 
@@ -16,6 +17,8 @@ import report
 import servers
 
 BATCH = 50_000
+# Writes that are spread come so often that the servers never rest.
+SPREAD_BATCH_SECONDS = 0.5
 
 
 def writes(draw, keys, count):
@@ -61,10 +64,11 @@ def one_round(options, seed):
     with servers.starting_vedette(flags) as master, servers.vedette(flags) as replica:
         with servers.Line(replica) as line:
             servers.replicate(replica, master.warmed_up().port, line)
+        batch = math.ceil(options.writes * SPREAD_BATCH_SECONDS / (options.minutes * 60)) if options.minutes else BATCH
         began = time.monotonic()
-        for done in range(0, options.writes, BATCH):
+        for done in range(0, options.writes, batch):
             time.sleep(max(0, began + options.minutes * 60 * done / options.writes - time.monotonic()))
-            servers.feed(master.port, writes(draw, options.keys, min(BATCH, options.writes - done)))
+            servers.feed(master.port, writes(draw, options.keys, min(batch, options.writes - done)))
         servers.caught_up(master, [replica])
         busy = master.resident_bytes(), replica.resident_bytes()
         rest = memory.settled(master, replica)
