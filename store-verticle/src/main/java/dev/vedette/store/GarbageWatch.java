@@ -48,6 +48,7 @@ final class GarbageWatch {
     private long restDataBytes;
     private long lastUsedBytes;
     private long lastCommands;
+    private boolean busy = true;
     private int quietLooks;
     private boolean collectedAtRest;
     /** A smaller heap than this is expanded when load comes, once after each compaction; after one at rest, any. */
@@ -89,7 +90,7 @@ final class GarbageWatch {
      * @param commands how many the server has run so far
      */
     void look(long usedBytes, long committedBytes, long dataBytes, long commands) {
-        boolean busy = Math.abs(commands - lastCommands) > QUIET_COMMANDS_MAX;
+        busy = Math.abs(commands - lastCommands) > QUIET_COMMANDS_MAX;
         boolean quiet = !busy && Math.abs(usedBytes - lastUsedBytes) <= QUIET_BYTES_MAX;
         quietLooks = quiet ? Math.min(QUIET_LOOKS, quietLooks + 1) : 0;
         lastCommands = commands;
@@ -115,6 +116,16 @@ final class GarbageWatch {
             roomyBytes = 0;
             threads.execute(expander);
         }
+    }
+
+    /** Whether more than a few commands came between the last two looks. */
+    boolean isBusy() {
+        return busy;
+    }
+
+    /** More garbage is about to come: the compaction at rest waits for it. */
+    void expectGarbage() {
+        quietLooks = 0;
     }
 
     /** Goes by what has changed since the last time, so that a heap which cannot shrink is left alone. */

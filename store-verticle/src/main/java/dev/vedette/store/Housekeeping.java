@@ -69,13 +69,21 @@ final class Housekeeping {
         }
     }
 
-    /** Packs collections and defragments cells, in short slices: no more than a tenth of the time. */
+    /** Packs collections, defragments cells and trims spare room, in short slices: no more than a tenth of the time. */
     private void defragment() {
-        defragmenting =
-                !server.scripting.isBusy() && state.keyspace.defragment(System.nanoTime() + DEFRAGMENT_SLICE_NANOS);
+        long deadline = System.nanoTime() + DEFRAGMENT_SLICE_NANOS;
+        defragmenting = !server.scripting.isBusy() && (state.keyspace.defragment(deadline) || trimAtRest(deadline));
         if (defragmenting) {
             state.clock.after(DEFRAGMENT_PAUSE_MILLIS, this::defragment);
         }
+    }
+
+    private boolean trimAtRest(long deadlineNanos) {
+        boolean more = !garbage.isBusy() && !state.persistence.isLoading() && state.keyspace.trim(deadlineNanos);
+        if (more) {
+            garbage.expectGarbage();
+        }
+        return more;
     }
 
     /** Removes what has expired, in short slices; a replica waits for its master's word. */

@@ -1,6 +1,8 @@
 package dev.vedette.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.machine.HeapCompaction.Result;
 import java.util.ArrayDeque;
@@ -57,6 +59,25 @@ class GarbageWatchTest {
         busy(1400, 1000);
         assertEquals(0, asked.size(), "too soon");
         busy(1400, 1000);
+        assertEquals(1, asked.size());
+    }
+
+    @Test
+    void aFewCommandsAreNoLoad() {
+        busy(40, 10);
+        assertTrue(watch.isBusy());
+        rest(40, 40, 10);
+        assertFalse(watch.isBusy());
+    }
+
+    @Test
+    void waitsAtRestWhileMoreGarbageIsExpected() {
+        for (int second = 0; second < 10; second++) {
+            watch.expectGarbage();
+            watch.look(130 << 20, 150 << 20, 100 << 20, commands);
+        }
+        assertEquals(0, asked.size());
+        rest(130, 150, 100);
         assertEquals(1, asked.size());
     }
 

@@ -103,6 +103,10 @@ final class Cells {
     private final long[] classLive = new long[CLASSES];
 
     private int freePages;
+    /** Of those, the ones beyond the first block that {@link #trim} has left without memory. */
+    private int returnedPages;
+
+    private boolean hugePages;
     private long bytes;
     private long count;
     private long blockBytes;
@@ -116,7 +120,7 @@ final class Cells {
     private int leaving;
 
     private int leavingUnit;
-    private int slackShift = SLACK_SHIFT;
+    private boolean resting;
     private long bytesAtLastLook;
     /** No block could be emptied at rest, and the data has not changed since. */
     private boolean tight;
@@ -189,7 +193,8 @@ final class Cells {
 
     /** Resident bytes that hold no entry. The first block does not count: it has small pages, and takes what it uses. */
     long gapBytes() {
-        return blockBytes - bytes() - (blockThere[1] ? BLOCK_BYTES - blockLive[1] : 0);
+        long absent = (long) returnedPages * PAGE_BYTES + (blockThere[1] ? BLOCK_BYTES - blockLive[1] : 0);
+        return Math.max(0, blockBytes - bytes() - absent);
     }
 
     // ------------------------------------------------------------------ reading
@@ -333,6 +338,7 @@ final class Cells {
         int page = first[0];
         unchain(page, 0);
         freePages--;
+        returnedPages = Math.min(returnedPages, freePages);
         blockFreePages[page >>> PAGE_BITS]--;
         pageClass[page] = (byte) sizeClass;
         classPages[sizeClass]++;
@@ -384,6 +390,11 @@ final class Cells {
                 enlarge(block * 2);
             }
         }
+        if (!hugePages && memory != null) {
+            // The first block takes what it uses: most databases are small.
+            memory.preferHugePages(2L * BLOCK_BYTES);
+            hugePages = true;
+        }
         blockThere[block] = true;
         blockBytes += BLOCK_BYTES;
         blockFreePages[block] = BLOCK_PAGES;
@@ -399,8 +410,22 @@ final class Cells {
         memory = reserved;
         base = reserved.address();
         blocksMax = (int) Math.min(BLOCKS_MAX, reserved.bytes() / BLOCK_BYTES);
-        // The first block takes what it uses: most databases are small.
-        reserved.preferHugePages(2L * BLOCK_BYTES);
+    }
+
+    /** Gives the memory of the free pages back, if they are too few for {@link #evacuate} to bother. */
+    void trim() {
+        NativeMemory reserved = memory;
+        if (reserved == null || (long) freePages * PAGE_BYTES > RESTING_SLACK_BYTES_MIN) {
+            return;
+        }
+        // The huge pages that there are stay; the system would fill the gaps again to make new ones.
+        reserved.avoidHugePages(0);
+        hugePages = false;
+        returnedPages = 0;
+        for (int page = first[0]; page != 0; page = next[page]) {
+            reserved.giveBack((long) page * PAGE_BYTES, PAGE_BYTES);
+            returnedPages += page >>> PAGE_BITS > 1 ? 1 : 0;
+        }
     }
 
     /** The end: no cell is looked at any more. */
@@ -443,6 +468,7 @@ final class Cells {
     private void dropBlock(int block) {
         blockBytes -= BLOCK_BYTES;
         blockThere[block] = false;
+        returnedPages = 0;
         NativeMemory reserved = memory;
         if (reserved != null) {
             reserved.giveBack((long) block * BLOCK_BYTES, BLOCK_BYTES);
@@ -466,8 +492,12 @@ final class Cells {
 
     /** Whether so much of the blocks is free that defragmentation is worthwhile. */
     private boolean isSparse() {
-        long least = slackShift == SLACK_SHIFT ? SLACK_BYTES_MIN : RESTING_SLACK_BYTES_MIN;
-        return leaving != 0 || blockBytes - bytes > Math.max(least, blockBytes >>> slackShift);
+        long least = resting ? RESTING_SLACK_BYTES_MIN : SLACK_BYTES_MIN;
+        return leaving != 0 || blockBytes - bytes > Math.max(least, slack(blockBytes));
+    }
+
+    private long slack(long ofBytes) {
+        return ofBytes >>> (resting ? RESTING_SLACK_SHIFT : SLACK_SHIFT);
     }
 
     /**
@@ -477,9 +507,8 @@ final class Cells {
      * @return true when there is more to do
      */
     boolean evacuate(Mover mover, long deadlineNanos) {
-        boolean resting = bytes == bytesAtLastLook;
+        resting = bytes == bytesAtLastLook;
         tight &= resting;
-        slackShift = resting ? RESTING_SLACK_SHIFT : SLACK_SHIFT;
         bytesAtLastLook = bytes;
         while (!tight && isSparse()) {
             if (leaving == 0) {
@@ -508,7 +537,7 @@ final class Cells {
         int emptiest = 0;
         for (int block = 1; block < blockCount; block++) {
             if (blockThere[block]
-                    && blockLive[block] < BLOCK_BYTES - (BLOCK_BYTES >>> slackShift)
+                    && blockLive[block] < BLOCK_BYTES - slack(BLOCK_BYTES)
                     && (emptiest == 0 || blockLive[block] < blockLive[emptiest])
                     && hasRoomElsewhere(block)) {
                 emptiest = block;

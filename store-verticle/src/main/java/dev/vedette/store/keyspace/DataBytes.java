@@ -23,6 +23,7 @@ final class DataBytes {
     private long objects;
     private Entry[] noted = new Entry[8];
     private int notedCount;
+    private long changes;
 
     DataBytes(Cells cells, CollectionPacking packing) {
         this.packing = packing;
@@ -33,6 +34,11 @@ final class DataBytes {
     long get() {
         measure();
         return bytes + cells.bytes() + (cells.count() + objects) * Segment.SLOT_BYTES;
+    }
+
+    /** How often values that are objects have been changed. */
+    long changes() {
+        return changes;
     }
 
     /** The entry is in the table from now on. */
@@ -57,6 +63,7 @@ final class DataBytes {
 
     /** The entry's value is about to change. */
     void changing(Entry entry) {
+        changes++;
         if (entry.accounted >= 0) {
             entry.accounted = ~entry.accounted;
             note(entry);

@@ -55,6 +55,7 @@ public final class Database {
         final DataBytes bytes;
         final PartExpiry partExpiry = new PartExpiry();
         final ExpiryCycle expiryCycle = new ExpiryCycle();
+        final Trimming trimming = new Trimming();
 
         Content(PackableValue.@Nullable Factory collections) {
             open = new OpenCollections(collections);
@@ -875,26 +876,11 @@ public final class Database {
             directory = HashDirectory.doubled(directory, DEPTH_MAX);
             globalDepth++;
         }
-        int depth = full.depth + 1;
-        Segment low = new Segment(content.cells, depth, Segment.SLOTS_MAX, full.visitedBySnapshot);
-        Segment high = new Segment(content.cells, depth, Segment.SLOTS_MAX, full.visitedBySnapshot);
-        low.visit = full.visit;
-        high.visit = full.visit;
-        low.hasUnseen = full.hasUnseen;
-        high.hasUnseen = full.hasUnseen;
-        low.expireAtLeast = full.expireAtLeast;
-        high.expireAtLeast = full.expireAtLeast;
-        long bit = 1L << (64 - depth);
-        for (int slot = 0; slot < full.slotCount(); slot++) {
-            if (full.isUsed(slot)) {
-                long own = full.hash(slot);
-                ((own & bit) == 0 ? low : high).insertFrom(full, slot, own);
-            }
-        }
+        Segment.Halves halves = full.split();
         int span = 1 << (globalDepth - full.depth);
         int first = index(hash) & -span;
-        Arrays.fill(directory, first, first + span / 2, low);
-        Arrays.fill(directory, first + span / 2, first + span, high);
+        Arrays.fill(directory, first, first + span / 2, halves.low());
+        Arrays.fill(directory, first + span / 2, first + span, halves.high());
     }
 
     /** Bytes of the table itself, without keys and values. */

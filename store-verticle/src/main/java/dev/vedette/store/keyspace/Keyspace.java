@@ -201,6 +201,25 @@ public final class Keyspace {
         return more;
     }
 
+    /**
+     * Gives back the room kept for growth where much has changed, until that is done or the deadline ({@link
+     * System#nanoTime}) is over. For a server at rest; otherwise as {@link #defragment}.
+     *
+     * @return true when there is more to do
+     */
+    public boolean trim(long deadlineNanos) {
+        if (isSnapshotActive()) {
+            return false;
+        }
+        writeBack();
+        for (Database database : databases) {
+            if (database.content().trimming.run(database, deadlineNanos)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Who hears of expired and added keys. */
     public void setListener(KeyspaceListener listener) {
         this.listener = listener;

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Linear probing from the low bits of the hash; the tags spare most looks at keys that differ; deletion shifts back
  * what follows, so there are no tombstones. A segment doubles up to {@link #SLOTS_MAX} slots, then its database splits it
- * in two: every step of growth is bounded.
+ * in two: every step of growth is bounded. At rest it is cut to fit ({@link #trim}), so the number of slots need not be a
+ * power of two.
  */
 public final class Segment {
 
@@ -52,13 +53,26 @@ public final class Segment {
         return (byte) (hash >>> 32 | 0x80);
     }
 
+    /** Where a search begins: the low half of the hash, scaled to the slots. */
+    private static int home(long hash, byte[] tags) {
+        return (int) ((hash & 0xffffffffL) * tags.length >>> 32);
+    }
+
+    private static int next(int slot, byte[] tags) {
+        return slot + 1 == tags.length ? 0 : slot + 1;
+    }
+
+    /** How many steps a search takes from one slot to another. */
+    private int distance(int from, int to) {
+        return to >= from ? to - from : to - from + tags.length;
+    }
+
     // ------------------------------------------------------------------ reading
 
     int find(long hash, byte[] key, int offset, int length) {
         byte tag = tag(hash);
         byte[] tags = this.tags;
-        int mask = tags.length - 1;
-        int slot = (int) hash & mask;
+        int slot = home(hash, tags);
         while (true) {
             byte at = tags[slot];
             if (at == 0) {
@@ -67,7 +81,7 @@ public final class Segment {
             if (at == tag && hasKey(slot, key, offset, length)) {
                 return slot;
             }
-            slot = slot + 1 & mask;
+            slot = next(slot, tags);
         }
     }
 
@@ -80,20 +94,19 @@ public final class Segment {
 
     /** The slot of the packed string in that cell. */
     int slotOf(long hash, int place) {
-        int mask = tags.length - 1;
-        int slot = (int) hash & mask;
+        int slot = home(hash, tags);
         while (places[slot] != place) {
             if (tags[slot] == 0) {
                 throw new IllegalStateException("no slot for the cell at " + place);
             }
-            slot = slot + 1 & mask;
+            slot = next(slot, tags);
         }
         return slot;
     }
 
     /** Reads where a search for that hash begins; see {@link Database#warmSlots}. */
     int warmSlot(long hash) {
-        int slot = (int) hash & tags.length - 1;
+        int slot = home(hash, tags);
         return places[slot] == NEVER ? 0 : tags[slot];
     }
 
@@ -101,13 +114,12 @@ public final class Segment {
     int likely(long hash) {
         byte tag = tag(hash);
         byte[] tags = this.tags;
-        int mask = tags.length - 1;
-        int slot = (int) hash & mask;
+        int slot = home(hash, tags);
         while (tags[slot] != 0) {
             if (tags[slot] == tag) {
                 return slot;
             }
-            slot = slot + 1 & mask;
+            slot = next(slot, tags);
         }
         return -1;
     }
@@ -124,6 +136,11 @@ public final class Segment {
 
     boolean isUsed(int slot) {
         return tags[slot] != 0;
+    }
+
+    /** Whether any entry may be an object. */
+    boolean mayHaveObjects() {
+        return objects != null;
     }
 
     /** The cell of the packed string in that slot, or 0. */
@@ -182,18 +199,50 @@ public final class Segment {
     }
 
     void grow() {
-        resize(tags.length * 2);
+        resize(Math.min(SLOTS_MAX, tags.length * 2));
     }
 
     /** Gives memory back after many deletions; the load stays below a quarter, so it does not grow again at once. */
     void shrinkIfSparse() {
         int slotCount = tags.length;
         while (slotCount > SLOTS_MIN && used < slotCount >>> 3) {
-            slotCount >>>= 1;
+            slotCount = Math.max(SLOTS_MIN, slotCount >>> 1);
         }
         if (slotCount < tags.length) {
             resize(slotCount);
         }
+    }
+
+    /** Shrinks to a load of three quarters, if that saves an eighth. A sixth more keys fit in before it grows again. */
+    void trim() {
+        int slotCount = Math.max(SLOTS_MIN, used + used / 3 + 1);
+        if (slotCount <= tags.length - (tags.length >>> 3)) {
+            resize(slotCount);
+        }
+    }
+
+    /** What a segment splits into, by the next bit of the hash. */
+    record Halves(Segment low, Segment high) {}
+
+    Halves split() {
+        Segment low = emptyHalf();
+        Segment high = emptyHalf();
+        long bit = Long.MIN_VALUE >>> depth;
+        for (int slot = 0; slot < tags.length; slot++) {
+            if (tags[slot] != 0) {
+                long hash = hash(slot);
+                ((hash & bit) == 0 ? low : high).insertFrom(this, slot, hash);
+            }
+        }
+        return new Halves(low, high);
+    }
+
+    private Segment emptyHalf() {
+        Segment half = new Segment(cells, depth + 1, SLOTS_MAX, visitedBySnapshot);
+        half.visit = visit;
+        half.hasUnseen = hasUnseen;
+        half.expireAtLeast = expireAtLeast;
+        return half;
     }
 
     private void resize(int slotCount) {
@@ -209,7 +258,7 @@ public final class Segment {
     }
 
     /** Puts in what is in a slot of another segment; there must be room. */
-    void insertFrom(Segment other, int from, long hash) {
+    private void insertFrom(Segment other, int from, long hash) {
         int place = other.places[from];
         int slot = claim(hash);
         if (place != 0) {
@@ -221,10 +270,9 @@ public final class Segment {
 
     /** Takes the slot for a key of that hash that is not there; there must be room. The slot's content is to be set. */
     int claim(long hash) {
-        int mask = tags.length - 1;
-        int slot = (int) hash & mask;
+        int slot = home(hash, tags);
         while (tags[slot] != 0) {
-            slot = slot + 1 & mask;
+            slot = next(slot, tags);
         }
         tags[slot] = tag(hash);
         used++;
@@ -260,17 +308,16 @@ public final class Segment {
     }
 
     void removeAt(int slot) {
-        int mask = tags.length - 1;
         int hole = slot;
         int next = slot;
         while (true) {
-            next = next + 1 & mask;
+            next = next(next, tags);
             if (tags[next] == 0) {
                 break;
             }
-            int home = (int) hash(next) & mask;
+            int home = home(hash(next), tags);
             // The entry may move back only if its home is not between the hole and where it stands.
-            if ((next - home & mask) >= (next - hole & mask)) {
+            if (distance(home, next) >= distance(hole, next)) {
                 places[hole] = places[next];
                 if (objects != null) {
                     objects[hole] = objects[next];

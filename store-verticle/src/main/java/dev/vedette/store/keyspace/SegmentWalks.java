@@ -84,13 +84,11 @@ final class SegmentWalks {
             if (segment.used == 0 || segment.used <= random.nextInt(segment.slotCount()) >> 1 && directory.length > 1) {
                 continue;
             }
-            int start = random.nextInt(segment.slotCount());
-            for (int i = 0; i < segment.slotCount(); i++) {
-                int slot = start + i * 7 & segment.slotCount() - 1;
-                if (segment.isUsed(slot)) {
-                    return segment.entry(slot);
-                }
-            }
+            int slot;
+            do {
+                slot = random.nextInt(segment.slotCount());
+            } while (!segment.isUsed(slot));
+            return segment.entry(slot);
         }
     }
 

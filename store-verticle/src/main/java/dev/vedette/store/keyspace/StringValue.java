@@ -142,6 +142,13 @@ public final class StringValue extends Value {
     }
 
     @Override
+    public void compact() {
+        if (bytes.length > roomFor(length)) {
+            bytes = Arrays.copyOf(bytes, roomFor(length));
+        }
+    }
+
+    @Override
     public StringValue copy() {
         return new StringValue(Arrays.copyOf(bytes, length), raw);
     }

@@ -40,6 +40,9 @@ public abstract class Value {
     /** Rough bytes on the heap, for MEMORY USAGE and used_memory; O(1) or sampled. */
     public abstract long memoryBytes();
 
+    /** Gives back spare room, after loading and at rest. Content and encoding stay. */
+    public void compact() {}
+
     /** How many pieces of memory a C server would have to free one by one; 1 for a packed form. */
     public long pieces() {
         return 1;

@@ -81,24 +81,13 @@ public abstract class ValueBuilder implements RdbVisitor {
     public void endValue() throws IOException {
         Value complete = begun();
         value = null;
-        if (complete instanceof StreamValue stream) {
+        if (complete instanceof StreamValue) {
             endGroup();
-            stream.compact();
         }
         if (Entries.cellBytes(key.length, complete) == 0) {
-            compact(complete);
+            complete.compact();
         }
         built(key, meta, complete);
-    }
-
-    private static void compact(Value complete) {
-        if (complete instanceof SetValue set) {
-            set.compact();
-        } else if (complete instanceof ListValue list) {
-            list.compact();
-        } else if (complete instanceof HashValue hash) {
-            hash.compact();
-        }
     }
 
     @Override

@@ -95,6 +95,10 @@ class CollectionPackingTest {
             }
             packed.writeBack();
             packed.defragment(System.nanoTime() + MINUTE_NANOS);
+            if (step % 10 == 0) {
+                database.content().trimming.begin();
+                packed.trim(System.nanoTime() + MINUTE_NANOS);
+            }
             if (!cuts.isEmpty() && pace.nextInt(40) == 0) {
                 int which = pace.nextInt(cuts.size());
                 Cut cut = cuts.get(which);

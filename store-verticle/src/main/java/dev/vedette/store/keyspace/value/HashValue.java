@@ -137,7 +137,7 @@ public final class HashValue extends PackableValue {
         return copy;
     }
 
-    /** Gives back spare room, as after loading. */
+    @Override
     public void compact() {
         if (table != null) {
             table.compact();

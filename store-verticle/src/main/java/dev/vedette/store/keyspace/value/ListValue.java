@@ -131,7 +131,7 @@ public final class ListValue extends PackableValue {
         return bytes;
     }
 
-    /** Gives back spare room, as after loading. */
+    @Override
     public void compact() {
         for (int i = 0; i < chunkCount; i++) {
             trim(i);

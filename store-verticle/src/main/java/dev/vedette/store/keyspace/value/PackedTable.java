@@ -94,15 +94,15 @@ final class PackedTable {
 
     /** Gives back spare room, and leaves the array given to {@link #over}. */
     void compact() {
-        borrowed = false;
         for (int i = 0; i < directory.length; i += span(directory[i])) {
             Bucket bucket = directory[i];
-            if (bucket.owner == token) {
+            if (bucket.owner == token && (borrowed || bucket.data().length > bucket.usedBytes())) {
                 long before = bucket.memoryBytes();
                 bucket.trim();
                 bucketBytes += bucket.memoryBytes() - before;
             }
         }
+        borrowed = false;
     }
 
     // ------------------------------------------------------------------ reading

@@ -65,7 +65,7 @@ public final class SetValue extends PackableValue {
         return ints != null ? new SetValue(ints.copy(), null) : new SetValue(null, table().copy());
     }
 
-    /** Gives back spare room, as after loading. */
+    @Override
     public void compact() {
         if (integers != null) {
             integers = integers.copy();

@@ -110,7 +110,7 @@ public final class StreamValue extends Value {
         return copy;
     }
 
-    /** Gives back spare room, as after loading. */
+    @Override
     public void compact() {
         if (blockCount > 0) {
             trim(blockCount - 1);
