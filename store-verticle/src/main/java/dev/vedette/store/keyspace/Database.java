@@ -47,6 +47,8 @@ public final class Database {
     /** Nobody asks for this; it keeps the reading ahead from being optimized away. */
     private int unusedSum;
 
+    private int[] warmPlaces = {};
+
     /** Names what a database holds, wherever it goes: it moves along when databases are exchanged. */
     static final class Content {
         final OpenCollections open;
@@ -122,26 +124,25 @@ public final class Database {
         if (size() >= WARM_FROM) {
             warmSlots(hashes, count);
         }
+        if (warmPlaces.length < count) {
+            warmPlaces = new int[hashes.length];
+        }
+        int packed = 0;
         for (int i = 0; i < count; i++) {
-            Value value = warmEntry(hashes[i]);
+            Segment segment = segment(hashes[i]);
+            int slot = segment.likely(hashes[i]);
+            int place = slot < 0 ? 0 : segment.place(slot);
+            if (place != 0) {
+                warmPlaces[packed++] = place;
+            }
             if (values != null) {
-                values[i] = value;
+                values[i] = slot < 0 || place != 0 ? null : segment.object(slot).value;
             }
         }
-    }
-
-    private @Nullable Value warmEntry(long hash) {
-        Segment segment = segment(hash);
-        int slot = segment.likely(hash);
-        if (slot < 0) {
-            return null;
+        // A short loop of its own, so that many reads are under way at once.
+        for (int i = 0; i < packed; i++) {
+            unusedSum += PackedString.warm(content.cells.address(warmPlaces[i]));
         }
-        int place = segment.place(slot);
-        if (place != 0) {
-            unusedSum += PackedString.warm(content.cells.address(place));
-            return null;
-        }
-        return segment.object(slot).value;
     }
 
     /** The entry at that key, or null; counts as a use of it. Expired entries are treated as the mode says. */

@@ -51,7 +51,7 @@ public final class KeyHash {
         return fold(fold(first ^ MIX_B, second ^ hash), MIX_A ^ length);
     }
 
-    private static long longAt(byte[] array, int at) {
+    static long longAt(byte[] array, int at) {
         return (long) LONGS.get(array, at);
     }
 

@@ -316,8 +316,8 @@ final class PackedString {
     }
 
     static void setAccess(long address, int access) {
-        ALL.set(CHAR, address + 2, (char) access);
-        ALL.set(JAVA_BYTE, address + 4, (byte) (access >>> 16));
+        // The whole word: a read of it after a narrower write would stall the processor.
+        ALL.set(LONG, address, header(address) & ~(0xffffffL << 16) | (access & 0xffffffL) << 16);
     }
 
     /** For a raw string or a collection. */

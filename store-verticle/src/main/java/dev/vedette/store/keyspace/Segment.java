@@ -26,6 +26,9 @@ public final class Segment {
     /** Stands in no slot: comparing with it reads a slot without a branch that is ever guessed wrong. */
     private static final int NEVER = -1;
 
+    private static final long EACH_BYTE = 0x0101010101010101L;
+    private static final long HIGH_BITS = EACH_BYTE << 7;
+
     private final Cells cells;
     private byte[] tags;
     private int[] places;
@@ -70,18 +73,30 @@ public final class Segment {
     // ------------------------------------------------------------------ reading
 
     int find(long hash, byte[] key, int offset, int length) {
-        byte tag = tag(hash);
         byte[] tags = this.tags;
-        int slot = home(hash, tags);
+        int slot = probe(home(hash, tags), tag(hash), tags);
+        while (slot >= 0 && !hasKey(slot, key, offset, length)) {
+            slot = probe(next(slot, tags), tag(hash), tags);
+        }
+        return slot;
+    }
+
+    /**
+     * The first slot from there on that has the tag, or -1 if an empty one comes first. Compares eight tags at once, so that
+     * a fuller table costs no more mispredicted branches.
+     */
+    private static int probe(int from, byte tag, byte[] tags) {
+        int slot = from;
         while (true) {
-            byte at = tags[slot];
-            if (at == 0) {
-                return -1;
+            int first = Math.min(slot, tags.length - Long.BYTES);
+            long eight = KeyHash.longAt(tags, first);
+            long differing = ((eight ^ (tag & 0xff) * EACH_BYTE) | HIGH_BITS) - EACH_BYTE;
+            long stops = (~(eight & differing) & HIGH_BITS) >>> (slot - first) * Byte.SIZE;
+            if (stops != 0) {
+                slot += Long.numberOfTrailingZeros(stops) >>> 3;
+                return tags[slot] == 0 ? -1 : slot;
             }
-            if (at == tag && hasKey(slot, key, offset, length)) {
-                return slot;
-            }
-            slot = next(slot, tags);
+            slot = next(first + Long.BYTES - 1, tags);
         }
     }
 
@@ -112,16 +127,7 @@ public final class Segment {
 
     /** The slot that a search for that hash would look at first, most likely the one, or -1. */
     int likely(long hash) {
-        byte tag = tag(hash);
-        byte[] tags = this.tags;
-        int slot = home(hash, tags);
-        while (tags[slot] != 0) {
-            if (tags[slot] == tag) {
-                return slot;
-            }
-            slot = next(slot, tags);
-        }
-        return -1;
+        return probe(home(hash, tags), tag(hash), tags);
     }
 
     /** Number of entries. */

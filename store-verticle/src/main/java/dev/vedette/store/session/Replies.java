@@ -3,7 +3,10 @@ package dev.vedette.store.session;
 import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.StringValue;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replies {
 
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] QUEUED = "+QUEUED\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] PONG = "+PONG\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -468,10 +472,17 @@ public final class Replies {
         }
         header('$', count);
         ensure(count + 2);
-        System.arraycopy(array, offset, buffer, length, count);
-        length += count;
-        buffer[length++] = '\r';
-        buffer[length++] = '\n';
+        byte[] to = buffer;
+        int at = length;
+        if (count <= Long.BYTES && offset <= array.length - Long.BYTES && at <= to.length - Long.BYTES) {
+            // One word is quicker than a call; what lies behind the string is written over.
+            LONGS.set(to, at, (long) LONGS.get(array, offset));
+        } else {
+            System.arraycopy(array, offset, to, at, count);
+        }
+        to[at + count] = '\r';
+        to[at + count + 1] = '\n';
+        length = at + count + 2;
     }
 
     /** The bytes of a string entry that is no integer, as a bulk string. */
