@@ -118,9 +118,9 @@ final class GarbageWatch {
         }
     }
 
-    /** Whether more than a few commands came between the last two looks. */
-    boolean isBusy() {
-        return busy;
+    /** Whether more than a few commands came between the last two looks, or have come since. */
+    boolean isBusy(long commands) {
+        return busy || Math.abs(commands - lastCommands) > QUIET_COMMANDS_MAX;
     }
 
     /** More garbage is about to come: the compaction at rest waits for it. */

@@ -58,8 +58,7 @@ final class Housekeeping {
         if (!defragmenting) {
             defragment();
         }
-        long commands = PROCESS_COMMANDS.addAndGet(state.stats.commandsProcessed - commandsCounted);
-        commandsCounted = state.stats.commandsProcessed;
+        long commands = countCommands();
         if (++cycles % (1000 / CYCLE_MILLIS) == 0
                 && !state.keyspace.isSnapshotActive()
                 && !state.persistence.isLoading()) {
@@ -67,6 +66,12 @@ final class Housekeeping {
             long data = state.memory.usedBytes() - state.keyspace.cellBytes() - state.memory.replicationBytes();
             garbage.look(heap.totalMemory() - heap.freeMemory(), heap.totalMemory(), data, commands);
         }
+    }
+
+    private long countCommands() {
+        long commands = PROCESS_COMMANDS.addAndGet(state.stats.commandsProcessed - commandsCounted);
+        commandsCounted = state.stats.commandsProcessed;
+        return commands;
     }
 
     /** Packs collections, defragments cells and trims spare room, in short slices: no more than a tenth of the time. */
@@ -79,7 +84,9 @@ final class Housekeeping {
     }
 
     private boolean trimAtRest(long deadlineNanos) {
-        boolean more = !garbage.isBusy() && !state.persistence.isLoading() && state.keyspace.trim(deadlineNanos);
+        boolean more = !garbage.isBusy(countCommands())
+                && !state.persistence.isLoading()
+                && state.keyspace.trim(deadlineNanos);
         if (more) {
             garbage.expectGarbage();
         }

@@ -65,9 +65,10 @@ class GarbageWatchTest {
     @Test
     void aFewCommandsAreNoLoad() {
         busy(40, 10);
-        assertTrue(watch.isBusy());
+        assertTrue(watch.isBusy(commands));
         rest(40, 40, 10);
-        assertFalse(watch.isBusy());
+        assertFalse(watch.isBusy(commands + 1));
+        assertTrue(watch.isBusy(commands + 1000), "before the next look");
     }
 
     @Test

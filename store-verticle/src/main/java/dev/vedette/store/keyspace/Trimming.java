@@ -21,15 +21,19 @@ final class Trimming {
     private long keysAtLastPass;
     private long changesAtLastPass;
 
-    /** Makes a pass due, however little has changed. */
-    void begin() {
+    /** Begins a pass, also in place of one that was interrupted. */
+    void begin(Database database) {
         running = true;
+        prefix = 0;
+        slot = 0;
+        keysAtLastPass = database.size();
+        changesAtLastPass = database.content().bytes.changes();
     }
 
     /** See {@link Keyspace#trim}. */
     boolean run(Database database, long deadlineNanos) {
         if (isDue(database)) {
-            begin();
+            begin(database);
         }
         while (running && System.nanoTime() - deadlineNanos < 0) {
             Segment segment = database.segment(prefix);
@@ -42,7 +46,8 @@ final class Trimming {
             slot = 0;
             prefix = segment.nextPrefix(prefix);
             if (prefix == 0) {
-                finish(database);
+                running = false;
+                database.content().cells.trim();
             }
         }
         return running;
@@ -60,15 +65,9 @@ final class Trimming {
             Entry entry = segment.object(slot);
             if (!entry.value.isLent() && entry.value.memoryBytes() <= VALUE_BYTES_MAX) {
                 database.content().bytes.changing(entry);
+                changesAtLastPass++; // its own do not count
                 entry.value.compact();
             }
         }
-    }
-
-    private void finish(Database database) {
-        running = false;
-        database.content().cells.trim();
-        keysAtLastPass = database.size();
-        changesAtLastPass = database.content().bytes.changes();
     }
 }

@@ -96,7 +96,7 @@ class CollectionPackingTest {
             packed.writeBack();
             packed.defragment(System.nanoTime() + MINUTE_NANOS);
             if (step % 10 == 0) {
-                database.content().trimming.begin();
+                database.content().trimming.begin(database);
                 packed.trim(System.nanoTime() + MINUTE_NANOS);
             }
             if (!cuts.isEmpty() && pace.nextInt(40) == 0) {

@@ -354,8 +354,10 @@ class DatabaseModelTest {
             if (random.nextInt(200) == 0) {
                 defragmentations += keyspace.defragment(System.nanoTime() + random.nextInt(100_000)) ? 1 : 0;
             }
+            if (i % 1000 == 0) {
+                keyspace.database(0).content().trimming.begin(keyspace.database(0));
+            }
             if (i % 50 == 0) {
-                keyspace.database(0).content().trimming.begin();
                 keyspace.trim(System.nanoTime() + 100_000);
             }
             if (i % (steps / 8) == 0) {

@@ -74,6 +74,19 @@ class TrimmingTest {
     }
 
     @Test
+    void aPassThatManyWritesInterruptBeginsAnew() {
+        set(0, KEYS);
+        long untrimmed = database.tableBytes();
+        while (database.tableBytes() > untrimmed * 7 / 8) {
+            assertTrue(keyspace.trim(System.nanoTime() + 10_000));
+        }
+        set(KEYS, 2 * KEYS);
+        long before = database.tableBytes();
+        trim();
+        assertTrue(database.tableBytes() < before * 3 / 4, database.tableBytes() + " of " + before);
+    }
+
+    @Test
     void waitsForTheEndOfASnapshot() {
         set(0, KEYS);
         long before = database.tableBytes();
