@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
 </project>

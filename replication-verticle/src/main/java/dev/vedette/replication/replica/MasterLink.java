@@ -97,7 +97,7 @@ final class MasterLink implements FullSync.Link {
         this.guard = guard;
         this.owner = owner;
         this.handshake = new Handshake(config, node.log());
-        this.socket = new MasterSocket(node);
+        this.socket = new MasterSocket(node.vertx());
         this.stream = new MasterStream(node.store(), to.term());
         this.lastIoMillis = node.nowMillis();
     }

@@ -2,10 +2,10 @@ package dev.vedette.replication.replica;
 
 import static dev.vedette.replication.node.NodeServices.reason;
 
-import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.bus.ToReplication.Follow;
 import dev.vedette.wire.tls.Encryption;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
@@ -27,14 +27,14 @@ final class MasterSocket {
         void broken(String reason);
     }
 
-    private final NodeServices node;
+    private final Vertx vertx;
     private @Nullable NetClient client;
     private @Nullable NetSocket socket;
     private boolean paused;
     private boolean closed;
 
-    MasterSocket(NodeServices node) {
-        this.node = node;
+    MasterSocket(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     void connect(ReplicationConfig config, Follow to, Listener listener) {
@@ -43,7 +43,7 @@ final class MasterSocket {
         if (from != null) {
             options.setLocalAddress(from);
         }
-        NetClient connecting = node.vertx().createNetClient(options);
+        NetClient connecting = vertx.createNetClient(options);
         client = connecting;
         connecting
                 .connect(new ConnectOptions().setHost(to.host()).setPort(to.port()))
@@ -77,8 +77,16 @@ final class MasterSocket {
 
     private void broken(Listener listener, String reason) {
         if (!closed && socket != null) {
-            socket = null;
+            forget(socket);
             listener.broken(reason);
+        }
+    }
+
+    /** Vert.x never releases the buffers that a paused socket holds at its end, so they are read to nowhere. */
+    private void forget(NetSocket master) {
+        socket = null;
+        if (paused) {
+            master.handler(null).resume();
         }
     }
 
@@ -119,8 +127,8 @@ final class MasterSocket {
     void close() {
         closed = true;
         NetSocket master = socket;
-        socket = null;
         if (master != null) {
+            forget(master);
             master.close();
         }
         if (client != null) {
