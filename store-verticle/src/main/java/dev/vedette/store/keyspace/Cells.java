@@ -1,5 +1,10 @@
 package dev.vedette.store.keyspace;
 
+import static dev.vedette.store.keyspace.CellSizes.CLASSES;
+import static dev.vedette.store.keyspace.CellSizes.PAGE_BYTES;
+import static dev.vedette.store.keyspace.CellSizes.UNIT_BYTES;
+import static dev.vedette.store.keyspace.CellSizes.capacity;
+
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +21,9 @@ import org.jspecify.annotations.Nullable;
  *   one size, or is free
  * </pre>
  *
- * <p>Sizes are the multiples of 8 up to 512 bytes, then sixteen to each doubling. A free cell is marked in its first byte
- * and chained to the next one of its page. Pages with room are chained by size; a page that is empty serves any size, and
- * the memory of a block without cells goes back to the system. Data that has shrunk unevenly is defragmented by {@link
- * #evacuate}.
+ * <p>{@link CellSizes} has the sizes. A free cell is marked in its first byte and chained to the next one of its page. Pages
+ * with room are chained by size; a page that is empty serves any size, and the memory of a block without cells goes back to
+ * the system. {@link Defragmentation} sees to data that has shrunk unevenly.
  *
  * <p>All blocks are in one range of addresses, which takes no memory before it is used: a place is an address but for an
  * addition. 32 GB of strings have places; beyond that, as for entries that are too large, there is no cell.
@@ -28,39 +32,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cells {
 
-    /** The largest cell, in bytes. */
-    static final int CELL_BYTES_MAX = 4608;
-
-    private static final int UNIT_BYTES = 8;
-    private static final int PAGE_SHIFT = 16;
-    private static final int PAGE_BYTES = 1 << PAGE_SHIFT;
     private static final int PAGE_UNIT_BITS = 13;
     private static final int PAGE_BITS = 5;
-    private static final int BLOCK_PAGES = 1 << PAGE_BITS;
+    static final int BLOCK_PAGES = 1 << PAGE_BITS;
     private static final int BLOCK_BYTES = BLOCK_PAGES * PAGE_BYTES;
     private static final int BLOCKS_MAX = 1 << 32 - PAGE_UNIT_BITS - PAGE_BITS;
-    private static final int EXACT_BYTES_MAX = 512;
-    private static final int EXACT_CLASSES = EXACT_BYTES_MAX / UNIT_BYTES;
-    private static final int CLASSES = sizeClass(CELL_BYTES_MAX) + 1;
-    private static final int[] CLASS_BYTES = classBytes();
-    private static final int[] CLASS_CAPACITY = new int[CLASSES];
-
-    static {
-        Arrays.setAll(CLASS_CAPACITY, sizeClass -> sizeClass == 0 ? 0 : PAGE_BYTES / CLASS_BYTES[sizeClass]);
-    }
 
     /** So many free pages are kept when a block is given back. */
     private static final int SPARE_PAGES = 8;
 
-    /** Less free memory than this is not worth defragmenting. */
-    private static final long SLACK_BYTES_MIN = 8 << 20;
-
-    private static final long RESTING_SLACK_BYTES_MIN = 4 << 20;
-
-    /** An eighth may be free while the data changes, a sixty-fourth when it does not. */
-    private static final int SLACK_SHIFT = 3;
-
-    private static final int RESTING_SLACK_SHIFT = 6;
+    /** Of so many pages with room, the one with the fewest cells is evacuated. */
+    private static final int PAGES_COMPARED = 16;
 
     /** How many entries a caller may look at, one after the other, before the first of them is shown another one. */
     private static final int VIEWS = 8;
@@ -116,14 +98,14 @@ final class Cells {
     private long leftCount;
     private boolean closed;
 
-    /** The block that is being emptied, or 0, and where in it {@link #evacuate} goes on. */
-    private int leaving;
+    /** The pages that are being evacuated, one or a block of them: they are in no chain. */
+    private int leavingFrom;
+
+    private int leavingPages;
+    /** The page and unit at which {@link #nextToEvacuate} goes on. */
+    private int leavingPage;
 
     private int leavingUnit;
-    private boolean resting;
-    private long bytesAtLastLook;
-    /** No block could be emptied at rest, and the data has not changed since. */
-    private boolean tight;
 
     /** Cells for strings only. */
     Cells() {
@@ -140,35 +122,14 @@ final class Cells {
 
     // ------------------------------------------------------------------ sizes
 
-    private static int sizeClass(int bytes) {
-        if (bytes <= EXACT_BYTES_MAX) {
-            return bytes + UNIT_BYTES - 1 >>> 3;
-        }
-        int power = 31 - Integer.numberOfLeadingZeros(bytes - 1);
-        return EXACT_CLASSES + (power - 9) * 16 + (bytes - 1 - (1 << power) >>> power - 4) + 1;
-    }
-
-    private static int[] classBytes() {
-        int[] sizes = new int[CLASSES];
-        for (int bytes = UNIT_BYTES; bytes <= CELL_BYTES_MAX; bytes += UNIT_BYTES) {
-            // The last of a class is the largest.
-            sizes[sizeClass(bytes)] = bytes;
-        }
-        return sizes;
-    }
-
     /** How many bytes that cell has. */
     int cellBytes(int place) {
-        return CLASS_BYTES[pageClass[place >>> PAGE_UNIT_BITS]];
+        return CellSizes.bytes(pageClass[place >>> PAGE_UNIT_BITS]);
     }
 
     /** Whether an entry of so many bytes would get a cell of that cell's size. */
     boolean suits(int place, int bytes) {
-        return bytes <= CELL_BYTES_MAX && sizeClass(bytes) == pageClass[place >>> PAGE_UNIT_BITS];
-    }
-
-    private static int capacity(int sizeClass) {
-        return CLASS_CAPACITY[sizeClass];
+        return bytes <= CellSizes.BYTES_MAX && CellSizes.classOf(bytes) == pageClass[place >>> PAGE_UNIT_BITS];
     }
 
     /** Bytes of the cells in use, but for those that have been left. */
@@ -179,11 +140,6 @@ final class Cells {
     /** Number of cells in use, but for those that have been left. */
     long count() {
         return count - leftCount;
-    }
-
-    /** Bytes of the cell for so many. */
-    static int bytesFor(int size) {
-        return size > CELL_BYTES_MAX ? size : CLASS_BYTES[sizeClass(size)];
     }
 
     /** Bytes of the blocks that the cells are in. */
@@ -233,10 +189,10 @@ final class Cells {
 
     /** A cell for so many bytes, its content undefined; 0 when they are too many for a cell, or all places are taken. */
     int allocate(int size) {
-        if (size > CELL_BYTES_MAX) {
+        if (size > CellSizes.BYTES_MAX) {
             return 0;
         }
-        int sizeClass = sizeClass(size);
+        int sizeClass = CellSizes.classOf(size);
         int page = first[sizeClass];
         if (page == 0) {
             page = openPage(sizeClass);
@@ -251,7 +207,7 @@ final class Cells {
             pageFree[page] = PackedString.link(address(place));
         } else {
             place = page << PAGE_UNIT_BITS | pageFresh[page];
-            pageFresh[page] += (char) (CLASS_BYTES[sizeClass] / UNIT_BYTES);
+            pageFresh[page] += (char) (CellSizes.bytes(sizeClass) / UNIT_BYTES);
         }
         pageLive[page]++;
         if (pageLive[page] == capacity(sizeClass)) {
@@ -268,13 +224,12 @@ final class Cells {
         PackedString.markFree(address(place), pageFree[page]);
         pageFree[page] = (char) ((place & (1 << PAGE_UNIT_BITS) - 1) + 1);
         count(page, sizeClass, -1);
-        boolean stays = page >>> PAGE_BITS != leaving;
-        if (stays && pageLive[page] == capacity(sizeClass)) {
+        if (pageLive[page] == capacity(sizeClass) && !isLeaving(page)) {
             chain(page, sizeClass);
         }
         pageLive[page]--;
         if (pageLive[page] == 0) {
-            closePage(page, stays);
+            closePage(page);
         }
     }
 
@@ -303,7 +258,7 @@ final class Cells {
     private void count(int page, int sizeClass, int change) {
         count += change;
         classLive[sizeClass] += change;
-        int changedBytes = change * CLASS_BYTES[sizeClass];
+        int changedBytes = change * CellSizes.bytes(sizeClass);
         bytes += changedBytes;
         blockLive[page >>> PAGE_BITS] += changedBytes;
     }
@@ -348,10 +303,15 @@ final class Cells {
         return page;
     }
 
-    private void closePage(int page, boolean stays) {
+    private void closePage(int page) {
         int block = page >>> PAGE_BITS;
-        if (stays) {
+        boolean blockLeaves = isLeaving(page) && leavingPages == BLOCK_PAGES;
+        if (!isLeaving(page)) {
             unchain(page, pageClass[page]);
+        } else if (!blockLeaves) {
+            leavingPages = 0;
+        }
+        if (!blockLeaves) {
             chain(page, 0);
             freePages++;
         }
@@ -361,7 +321,8 @@ final class Cells {
         if (blockFreePages[block] < BLOCK_PAGES) {
             return;
         }
-        if (!stays) {
+        if (blockLeaves) {
+            leavingPages = 0;
             dropBlock(block);
         } else if (freePages >= BLOCK_PAGES + SPARE_PAGES) {
             withdraw(block);
@@ -412,10 +373,10 @@ final class Cells {
         blocksMax = (int) Math.min(BLOCKS_MAX, reserved.bytes() / BLOCK_BYTES);
     }
 
-    /** Gives the memory of the free pages back, if they are too few for {@link #evacuate} to bother. */
+    /** Gives the memory of the free pages back, if they are too few for {@link Defragmentation} to bother. */
     void trim() {
         NativeMemory reserved = memory;
-        if (reserved == null || (long) freePages * PAGE_BYTES > RESTING_SLACK_BYTES_MIN) {
+        if (reserved == null || (long) freePages * PAGE_BYTES > Defragmentation.RESTING_SLACK_BYTES_MIN) {
             return;
         }
         // The huge pages that there are stay; the system would fill the gaps again to make new ones.
@@ -477,132 +438,89 @@ final class Cells {
             vacant = Arrays.copyOf(vacant, vacantCount * 2);
         }
         vacant[vacantCount++] = block;
-        if (leaving == block) {
-            leaving = 0;
-        }
     }
 
-    // ------------------------------------------------------------------ defragmentation
+    // ------------------------------------------------------------------ for defragmentation
 
-    /** Moves an entry to another cell, and frees its old one. */
-    @FunctionalInterface
-    interface Mover {
-        void move(int place);
+    int freePages() {
+        return freePages;
     }
 
-    /** Whether so much of the blocks is free that defragmentation is worthwhile. */
-    private boolean isSparse() {
-        long least = resting ? RESTING_SLACK_BYTES_MIN : SLACK_BYTES_MIN;
-        return leaving != 0 || blockBytes - bytes > Math.max(least, slack(blockBytes));
+    /** Free cells in the pages of that class. */
+    long freeCells(int sizeClass) {
+        return (long) classPages[sizeClass] * capacity(sizeClass) - classLive[sizeClass];
     }
 
-    private long slack(long ofBytes) {
-        return ofBytes >>> (resting ? RESTING_SLACK_SHIFT : SLACK_SHIFT);
+    /** The size class of a page; 0 when it is free. */
+    int classOfPage(int page) {
+        return pageClass[page];
     }
 
-    /**
-     * Empties the blocks with the fewest bytes in use into the free cells of the others, until not much is free or the
-     * deadline ({@link System#nanoTime}) is over.
-     *
-     * @return true when there is more to do
-     */
-    boolean evacuate(Mover mover, long deadlineNanos) {
-        resting = bytes == bytesAtLastLook;
-        tight &= resting;
-        bytesAtLastLook = bytes;
-        while (!tight && isSparse()) {
-            if (leaving == 0) {
-                int block = emptiest();
-                if (block == 0) {
-                    tight = resting;
-                    return false;
-                }
-                withdraw(block);
-                leaving = block;
-                leavingUnit = 0;
-                if (blockFreePages[block] == BLOCK_PAGES) {
-                    dropBlock(block);
-                    continue;
-                }
-            }
-            if (!empty(mover, deadlineNanos)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** The block with the fewest bytes in use whose cells have room elsewhere, or 0. */
-    private int emptiest() {
+    /** The block with the fewest bytes in use; there must be one. */
+    int emptiestBlock() {
         int emptiest = 0;
         for (int block = 1; block < blockCount; block++) {
-            if (blockThere[block]
-                    && blockLive[block] < BLOCK_BYTES - slack(BLOCK_BYTES)
-                    && (emptiest == 0 || blockLive[block] < blockLive[emptiest])
-                    && hasRoomElsewhere(block)) {
+            if (blockThere[block] && (emptiest == 0 || blockLive[block] < blockLive[emptiest])) {
                 emptiest = block;
             }
         }
         return emptiest;
     }
 
-    /** Whether no new block would be needed for the cells of that one; or there would be no end to it. */
-    private boolean hasRoomElsewhere(int block) {
-        long spare = (long) freePages - blockFreePages[block];
-        for (int i = 0; i < BLOCK_PAGES && spare >= 0; i++) {
-            int sizeClass = pageClass[block << PAGE_BITS | i];
-            if (sizeClass != 0 && pagesBefore(block, i, sizeClass) == 0) {
-                spare -= pagesNeeded(block, sizeClass);
-            }
+    /** A page of that class with few cells in use; the class must have free cells. */
+    int sparsePage(int sizeClass) {
+        int sparsest = first[sizeClass];
+        int page = next[sparsest];
+        for (int i = 1; i < PAGES_COMPARED && page != 0; i++, page = next[page]) {
+            sparsest = pageLive[page] < pageLive[sparsest] ? page : sparsest;
         }
-        return spare >= 0;
+        return sparsest;
     }
 
-    private int pagesBefore(int block, int end, int sizeClass) {
-        int pages = 0;
-        for (int i = 0; i < end; i++) {
-            pages += pageClass[block << PAGE_BITS | i] == sizeClass ? 1 : 0;
+    /** Takes no more cells from that block, which goes back to the system with its last one. */
+    void evacuateBlock(int block) {
+        withdraw(block);
+        if (blockFreePages[block] == BLOCK_PAGES) {
+            dropBlock(block);
+        } else {
+            beginEvacuation(block << PAGE_BITS, BLOCK_PAGES);
         }
-        return pages;
     }
 
-    /** How many new pages the block's cells of a class would need, were they to leave it. */
-    private long pagesNeeded(int block, int sizeClass) {
-        long live = 0;
-        for (int i = 0; i < BLOCK_PAGES; i++) {
-            int page = block << PAGE_BITS | i;
-            live += pageClass[page] == sizeClass ? pageLive[page] : 0;
-        }
-        int pagesElsewhere = classPages[sizeClass] - pagesBefore(block, BLOCK_PAGES, sizeClass);
-        long capacity = capacity(sizeClass);
-        long room = pagesElsewhere * capacity - (classLive[sizeClass] - live);
-        return (Math.max(0, live - room) + capacity - 1) / capacity;
+    /** Takes no more cells from that page, which has room, until it is free. */
+    void evacuatePage(int page) {
+        unchain(page, pageClass[page]);
+        beginEvacuation(page, 1);
     }
 
-    private boolean empty(Mover mover, long deadlineNanos) {
-        int block = leaving;
-        int units = BLOCK_PAGES << PAGE_UNIT_BITS;
-        while (leavingUnit < units) {
-            int page = block << PAGE_BITS | leavingUnit >>> PAGE_UNIT_BITS;
-            int inPage = leavingUnit & (1 << PAGE_UNIT_BITS) - 1;
-            int sizeClass = pageClass[page];
-            if (sizeClass == 0 || inPage >= pageFresh[page]) {
-                leavingUnit = (leavingUnit >>> PAGE_UNIT_BITS) + 1 << PAGE_UNIT_BITS;
-                continue;
-            }
-            leavingUnit += CLASS_BYTES[sizeClass] / UNIT_BYTES;
-            int place = page << PAGE_UNIT_BITS | inPage;
-            if (!PackedString.isFree(address(place))) {
-                mover.move(place);
-                if (leaving == 0) {
-                    return true;
+    private void beginEvacuation(int fromPage, int pages) {
+        leavingFrom = fromPage;
+        leavingPages = pages;
+        leavingPage = fromPage;
+        leavingUnit = 0;
+    }
+
+    boolean isEvacuating() {
+        return leavingPages != 0;
+    }
+
+    private boolean isLeaving(int page) {
+        return page >= leavingFrom && page < leavingFrom + leavingPages;
+    }
+
+    /** The next cell in use of what is being evacuated. The caller frees it. */
+    int nextToEvacuate() {
+        for (; isLeaving(leavingPage); leavingPage++, leavingUnit = 0) {
+            int sizeClass = pageClass[leavingPage];
+            while (sizeClass != 0 && leavingUnit < pageFresh[leavingPage]) {
+                int place = leavingPage << PAGE_UNIT_BITS | leavingUnit;
+                leavingUnit += CellSizes.bytes(sizeClass) / UNIT_BYTES;
+                if (!PackedString.isFree(address(place))) {
+                    return place;
                 }
             }
-            if ((inPage & 63) == 0 && System.nanoTime() - deadlineNanos >= 0) {
-                return false;
-            }
         }
-        throw new IllegalStateException("block " + block + " still holds " + blockLive[block] + " bytes");
+        throw new IllegalStateException("cells were left behind from page " + leavingFrom + " on");
     }
 
     /** For tests: checks every chain and count against the cells themselves; null when all is well. */
@@ -616,7 +534,7 @@ final class Cells {
                 int page = block << PAGE_BITS | i;
                 int cells = 0;
                 int sizeClass = pageClass[page];
-                int step = sizeClass == 0 ? 1 << PAGE_UNIT_BITS : CLASS_BYTES[sizeClass] / UNIT_BYTES;
+                int step = sizeClass == 0 ? 1 << PAGE_UNIT_BITS : CellSizes.bytes(sizeClass) / UNIT_BYTES;
                 for (int unit = 0; sizeClass != 0 && unit < pageFresh[page]; unit += step) {
                     int place = page << PAGE_UNIT_BITS | unit;
                     cells += PackedString.isFree(address(place)) ? 0 : 1;
@@ -624,7 +542,7 @@ final class Cells {
                 if (cells != pageLive[page]) {
                     return "page " + page + " has " + cells + " cells, not " + (int) pageLive[page];
                 }
-                inBlock += (long) cells * CLASS_BYTES[sizeClass];
+                inBlock += (long) cells * CellSizes.bytes(sizeClass);
                 cellsOf[sizeClass] += cells;
             }
             if (inBlock != blockLive[block]) {

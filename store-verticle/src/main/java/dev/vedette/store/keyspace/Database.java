@@ -53,6 +53,7 @@ public final class Database {
     static final class Content {
         final OpenCollections open;
         final Cells cells;
+        final Defragmentation defragmentation;
         final CollectionPacking packing;
         final DataBytes bytes;
         final PartExpiry partExpiry = new PartExpiry();
@@ -62,6 +63,7 @@ public final class Database {
         Content(PackableValue.@Nullable Factory collections) {
             open = new OpenCollections(collections);
             cells = new Cells(open);
+            defragmentation = new Defragmentation(cells);
             packing = new CollectionPacking(cells, open);
             bytes = new DataBytes(cells, packing);
         }
@@ -909,7 +911,8 @@ public final class Database {
 
     /** See {@link Keyspace#defragment}. */
     boolean defragment(long deadlineNanos) {
-        return content.packing.packWaiting(this, deadlineNanos) || content.cells.evacuate(this::move, deadlineNanos);
+        return content.packing.packWaiting(this, deadlineNanos)
+                || content.defragmentation.run(this::move, deadlineNanos);
     }
 
     private void move(int place) {

@@ -197,7 +197,7 @@ public final class Entries {
     /** Rough bytes of key and value. */
     public static long memoryBytes(Object entry) {
         if (entry instanceof PackedString packed) {
-            return Cells.bytesFor(PackedString.size(packed.address())) + (long) Segment.SLOT_BYTES;
+            return CellSizes.rounded(PackedString.size(packed.address())) + (long) Segment.SLOT_BYTES;
         }
         Entry object = (Entry) entry;
         int cell = object.packing == Entry.Packing.WAITING ? object.cellBytes() : 0;

@@ -54,7 +54,7 @@ final class PackedCollection {
     /** Length of the cell's value for that collection; more than any cell holds when it is not to be packed. */
     static int length(PackableValue value) {
         int bytes = value.packedBytes();
-        return bytes > PackableValue.PACKED_BYTES_MAX ? Cells.CELL_BYTES_MAX + 1 : HEADER_BYTES + bytes;
+        return bytes > PackableValue.PACKED_BYTES_MAX ? CellSizes.BYTES_MAX + 1 : HEADER_BYTES + bytes;
     }
 
     /** Bytes of the cell that a key with that value would get; 0 when it gets none. */
@@ -63,7 +63,7 @@ final class PackedCollection {
             return 0;
         }
         int size = PackedString.size(flags(packable), keyLength, length(packable), ttl);
-        return size > Cells.CELL_BYTES_MAX ? 0 : Cells.bytesFor(size);
+        return size > CellSizes.BYTES_MAX ? 0 : CellSizes.rounded(size);
     }
 
     /** Writes the value of a cell that has its key already, and room for {@code length}, which is {@link #length}. */

@@ -42,7 +42,7 @@ class CellsTest {
         List<Integer> places = new ArrayList<>();
         for (int step = 0; step < 20_000; step++) {
             if (places.isEmpty() || random.nextInt(5) < 3) {
-                int size = 8 + random.nextInt(random.nextInt(10) == 0 ? Cells.CELL_BYTES_MAX - 7 : 120);
+                int size = 8 + random.nextInt(random.nextInt(10) == 0 ? CellSizes.BYTES_MAX - 7 : 120);
                 int place = allocate(size);
                 assertTrue(cells.cellBytes(place) >= size);
                 assertTrue(cells.suits(place, size));
@@ -72,8 +72,8 @@ class CellsTest {
 
     @Test
     void refusesWhatIsTooLarge() {
-        assertEquals(0, cells.allocate(Cells.CELL_BYTES_MAX + 1));
-        assertNotEquals(0, cells.allocate(Cells.CELL_BYTES_MAX));
+        assertEquals(0, cells.allocate(CellSizes.BYTES_MAX + 1));
+        assertNotEquals(0, cells.allocate(CellSizes.BYTES_MAX));
     }
 
     @Test
