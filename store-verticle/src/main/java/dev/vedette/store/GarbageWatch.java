@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the heap is compacted ({@link HeapCompaction}): under load when it holds much more than the data, and at
- * rest when there is anything worth giving back.
+ * Decides when the heap is compacted ({@link HeapCompaction}): under load when it holds much more than the data, or a little
+ * more for long, and at rest when there is anything worth giving back.
  *
  * <p>The collector itself goes by how full the heap is; a store that is written over and over would let the heap grow to
  * several times the data first. What the data take is known here ({@code used_memory}), and what else is alive is known
@@ -22,6 +22,15 @@ final class GarbageWatch {
     private static final long BUSY_BYTES_MIN = 48L << 20;
 
     private static final int BUSY_SHARE = 5;
+
+    /** Less garbage than that is allowed for some time only. */
+    private static final long LINGERING_BYTES_MIN = 8L << 20;
+
+    private static final int LINGERING_SHARE = 32;
+    private static final int LINGERING_LOOKS_MIN = 15;
+    /** A look more for so many bytes of data, so that compactions take the same share of the time in a heap of any size. */
+    private static final long LINGERING_LOOK_BYTES = 20L << 20;
+
     private static final long REST_BYTES_MIN = 3L << 20;
     private static final int REST_SHARE = 16;
 
@@ -42,7 +51,14 @@ final class GarbageWatch {
     /** What the last compaction left, until the next look takes note of it. */
     private volatile @Nullable Result result;
 
+    /** What was alive besides the data after the last compaction, and that as it fades. */
+    private long aliveBytes;
+
     private long runtimeBytes;
+    private int lingeringLooks;
+    /** A collection has not freed the lingering garbage, so it is not that of the young generation. */
+    private boolean lingeringIsOld;
+
     private long restUsedBytes;
     private long restCommittedBytes;
     private long restDataBytes;
@@ -93,6 +109,7 @@ final class GarbageWatch {
         busy = Math.abs(commands - lastCommands) > QUIET_COMMANDS_MAX;
         boolean quiet = !busy && Math.abs(usedBytes - lastUsedBytes) <= QUIET_BYTES_MAX;
         quietLooks = quiet ? Math.min(QUIET_LOOKS, quietLooks + 1) : 0;
+        noteLingering(usedBytes, dataBytes);
         lastCommands = commands;
         lastUsedBytes = usedBytes;
         runtimeBytes -= runtimeBytes / FADING_SHARE;
@@ -102,14 +119,16 @@ final class GarbageWatch {
         Result left = result;
         if (left != null) {
             result = null;
-            runtimeBytes = Math.max(0, left.usedBytes() - dataBytes);
+            aliveBytes = Math.max(0, left.usedBytes() - dataBytes);
+            runtimeBytes = aliveBytes;
+            lingeringLooks = 0;
             restUsedBytes = collectedAtRest ? left.usedBytes() : 0;
             restCommittedBytes = left.committedBytes();
             roomyBytes = collectedAtRest ? Long.MAX_VALUE : left.usedBytes() + HeapCompaction.YOUNG_BYTES;
             restDataBytes = Math.max(restDataBytes, dataBytes);
         } else if (quietLooks == QUIET_LOOKS
                 ? isWorthItAtRest(usedBytes, committedBytes, dataBytes)
-                : usedBytes - dataBytes - runtimeBytes > BUSY_BYTES_MIN + dataBytes / BUSY_SHARE) {
+                : isWorthItUnderLoad(usedBytes, dataBytes)) {
             begin(quietLooks == QUIET_LOOKS);
             restDataBytes = dataBytes;
         } else if (busy && committedBytes < roomyBytes) {
@@ -123,9 +142,24 @@ final class GarbageWatch {
         return busy || Math.abs(commands - lastCommands) > QUIET_COMMANDS_MAX;
     }
 
+    boolean isCompacting() {
+        return collecting;
+    }
+
     /** More garbage is about to come: the compaction at rest waits for it. */
     void expectGarbage() {
         quietLooks = 0;
+    }
+
+    private void noteLingering(long usedBytes, long dataBytes) {
+        boolean lingers = usedBytes - dataBytes - aliveBytes > LINGERING_BYTES_MIN + dataBytes / LINGERING_SHARE;
+        lingeringIsOld = lingers && lingeringLooks > 0 && (lingeringIsOld || usedBytes < lastUsedBytes);
+        lingeringLooks = lingers ? lingeringLooks + 1 : 0;
+    }
+
+    private boolean isWorthItUnderLoad(long usedBytes, long dataBytes) {
+        return usedBytes - dataBytes - runtimeBytes > BUSY_BYTES_MIN + dataBytes / BUSY_SHARE
+                || lingeringIsOld && lingeringLooks >= Math.max(LINGERING_LOOKS_MIN, dataBytes / LINGERING_LOOK_BYTES);
     }
 
     /** Goes by what has changed since the last time, so that a heap which cannot shrink is left alone. */

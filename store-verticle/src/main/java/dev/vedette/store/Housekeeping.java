@@ -22,6 +22,8 @@ final class Housekeeping {
     private static final long DEFRAGMENT_SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private static final long DEFRAGMENT_PAUSE_MILLIS = 5;
+    /** Trimming runs at rest only, when hardly anybody else wants the loop. */
+    private static final long TRIM_PAUSE_MILLIS = 1;
 
     /** Of all servers in this process, those of the warm-up too: they share the heap. */
     private static final AtomicLong PROCESS_COMMANDS = new AtomicLong();
@@ -74,17 +76,20 @@ final class Housekeeping {
         return commands;
     }
 
-    /** Packs collections, defragments cells and trims spare room, in short slices: no more than a tenth of the time. */
+    /** Packs collections, defragments cells and trims spare room, in short slices: under load a tenth of the time at most. */
     private void defragment() {
         long deadline = System.nanoTime() + DEFRAGMENT_SLICE_NANOS;
-        defragmenting = !server.scripting.isBusy() && (state.keyspace.defragment(deadline) || trimAtRest(deadline));
+        boolean free = !server.scripting.isBusy();
+        boolean moving = free && state.keyspace.defragment(deadline);
+        defragmenting = moving || free && trimAtRest(deadline);
         if (defragmenting) {
-            state.clock.after(DEFRAGMENT_PAUSE_MILLIS, this::defragment);
+            state.clock.after(moving ? DEFRAGMENT_PAUSE_MILLIS : TRIM_PAUSE_MILLIS, this::defragment);
         }
     }
 
     private boolean trimAtRest(long deadlineNanos) {
         boolean more = !garbage.isBusy(countCommands())
+                && !garbage.isCompacting()
                 && !state.persistence.isLoading()
                 && state.keyspace.trim(deadlineNanos);
         if (more) {

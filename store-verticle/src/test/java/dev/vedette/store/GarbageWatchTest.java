@@ -62,6 +62,35 @@ class GarbageWatchTest {
         assertEquals(1, asked.size());
     }
 
+    /** Seconds of load until a compaction is asked for; the young generation is collected every third. */
+    private int secondsToCompaction(long used, long data) {
+        int seconds = 0;
+        for (; asked.isEmpty() && seconds < 1000; seconds++) {
+            commands += 10_000;
+            watch.look((used + seconds % 3) << 20, (used + 30) << 20, data << 20, commands);
+        }
+        return seconds;
+    }
+
+    @Test
+    void compactsALittleGarbageWhenItLingersAndALargeHeapLater() {
+        assertEquals(15, secondsToCompaction(330, 300));
+        finishOne(315, 340);
+        assertEquals(1000, secondsToCompaction(320, 300), "what the compaction left is no garbage");
+        assertEquals(15, secondsToCompaction(340, 300));
+        finishOne(315, 340);
+        busy(340, 300);
+        assertEquals(300, secondsToCompaction(6400, 6000));
+    }
+
+    @Test
+    void aYoungGenerationThatFillsSlowlyIsNoLingeringGarbage() {
+        for (int second = 0; second < 1000; second++) {
+            busy(30 + second / 4 % 24, 30);
+        }
+        assertEquals(0, asked.size());
+    }
+
     @Test
     void aFewCommandsAreNoLoad() {
         busy(40, 10);

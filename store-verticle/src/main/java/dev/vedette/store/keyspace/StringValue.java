@@ -21,7 +21,7 @@ public final class StringValue extends Value {
     /** The least spare room of a large string. */
     private static final int SPARE_BYTES_MIN = 1 << 14;
 
-    /** A string that has to be copied to grow gets at most so much spare room, or this part of its length if that is more. */
+    /** A string that is copied to grow gets a part of its length as spare room; from the second time on it doubles, up to this. */
     private static final int SPARE_BYTES_MAX = 1 << 20;
 
     private static final int SPARE_PART = 16;
@@ -32,6 +32,8 @@ public final class StringValue extends Value {
     private int length;
     private boolean raw;
     private boolean lent;
+    /** It has outgrown an array since it was set or compacted. Most strings are appended to a few times at most. */
+    private boolean growing;
 
     /** How long the array of a string of that length should be. */
     public static int roomFor(int length) {
@@ -104,7 +106,8 @@ public final class StringValue extends Value {
             return;
         }
         if (newLength > bytes.length) {
-            int spare = Math.max(Math.min(newLength, SPARE_BYTES_MAX), newLength / SPARE_PART);
+            int spare = Math.max(growing ? Math.min(newLength, SPARE_BYTES_MAX) : 0, newLength / SPARE_PART);
+            growing = true;
             bytes = Arrays.copyOf(bytes, (int) Math.min((long) newLength + spare, ARRAY_BYTES_MAX));
         } else {
             Arrays.fill(bytes, length, newLength, (byte) 0);
@@ -143,8 +146,9 @@ public final class StringValue extends Value {
 
     @Override
     public void compact() {
-        if (bytes.length > roomFor(length)) {
+        if (isWorthCopying(roomFor(length), bytes.length)) {
             bytes = Arrays.copyOf(bytes, roomFor(length));
+            growing = false;
         }
     }
 

@@ -43,6 +43,11 @@ public abstract class Value {
     /** Gives back spare room, after loading and at rest. Content and encoding stay. */
     public void compact() {}
 
+    /** Whether {@link #compact} should copy an array: until the next compaction of the heap, the old one stays beside it. */
+    protected static boolean isWorthCopying(long usedBytes, long arrayBytes) {
+        return arrayBytes - usedBytes > usedBytes >>> 3;
+    }
+
     /** How many pieces of memory a C server would have to free one by one; 1 for a packed form. */
     public long pieces() {
         return 1;

@@ -1,7 +1,5 @@
 package dev.vedette.store.keyspace.value;
 
-import java.util.Arrays;
-
 /**
  * A run of a stream's entries in one {@link Listpack}, which is that of Redis, element for element.
  *
@@ -130,7 +128,13 @@ final class StreamBlock {
     /** Adds an entry whose id is greater than that of all others; its fields and values are the words from {@code first}. */
     void add(StreamId id, StreamWords words, int first, int fields) {
         boolean same = hasFields(words, first, fields);
-        long room = 5L * Listpack.INTEGER_BYTES_MAX;
+        int flags = same ? SAME_FIELDS : 0;
+        int elements = 3 + (same ? fields : 2 * fields + 1);
+        long room = (long) Listpack.sizeOf(flags)
+                + Listpack.sizeOf(id.millis() - millis)
+                + Listpack.sizeOf(id.sequence() - sequence)
+                + (same ? 0 : Listpack.sizeOf(fields))
+                + Listpack.sizeOf(elements);
         for (int i = same ? 1 : 0; i < 2 * fields; i += same ? 2 : 1) {
             room += Listpack.sizeMax(words.length(first + i));
         }
@@ -138,7 +142,7 @@ final class StreamBlock {
         ensure(room, id.millis() - millis > SLOW_MILLIS);
         byte[] p = pack;
         int at = Listpack.end(p);
-        at = Listpack.write(p, at, same ? SAME_FIELDS : 0);
+        at = Listpack.write(p, at, flags);
         at = Listpack.write(p, at, id.millis() - millis);
         at = Listpack.write(p, at, id.sequence() - sequence);
         if (!same) {
@@ -148,7 +152,6 @@ final class StreamBlock {
             int word = first + i;
             at = Listpack.write(p, at, words.array(word), words.offset(word), words.length(word));
         }
-        int elements = 3 + (same ? fields : 2 * fields + 1);
         at = Listpack.write(p, at, elements);
         Listpack.grown(p, at, elements + 1);
     }
@@ -205,16 +208,25 @@ final class StreamBlock {
         if (needed > pack.length) {
             // Most streams are a block or two, so the spare room of the last one counts.
             int spare = Math.max(Math.min(pack.length >>> 1, SPARE_BYTES), pack.length >>> 3);
-            long wanted = needed + (slow ? spare / 3 : spare);
-            pack = Arrays.copyOf(pack, (int) Math.min(wanted, Integer.MAX_VALUE - 16));
+            if (slow) {
+                spare = needed <= SpareArrays.BYTES_MAX ? 0 : spare / 3;
+            }
+            moveTo(SpareArrays.ofThread().take((int) Math.min(needed + spare, Integer.MAX_VALUE - 16)));
         }
+    }
+
+    /** Only the block's owner gets here, so no snapshot reads the old array. */
+    private void moveTo(byte[] array) {
+        System.arraycopy(pack, 0, array, 0, bytes());
+        SpareArrays.ofThread().give(pack);
+        pack = array;
     }
 
     /** Gives back spare room. */
     void trim() {
         int bytes = bytes();
         if (pack.length > bytes) {
-            pack = Arrays.copyOf(pack, bytes);
+            moveTo(new byte[bytes]);
         }
     }
 

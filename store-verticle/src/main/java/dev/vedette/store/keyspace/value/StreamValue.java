@@ -112,8 +112,9 @@ public final class StreamValue extends Value {
 
     @Override
     public void compact() {
-        if (blockCount > 0) {
-            trim(blockCount - 1);
+        int last = blockCount - 1;
+        if (last >= 0 && isWorthCopying(blockLength(last), blockArray(last).length)) {
+            trim(last);
         }
     }
 

@@ -178,6 +178,31 @@ class StreamValueTest {
     }
 
     @Test
+    void streamsThatPassArraysOnKeepTheirOwnEntriesAndSoDoTheirCopies() {
+        Random random = new Random(1);
+        List<StreamValue> streams = new ArrayList<>(List.of(new StreamValue()));
+        List<Map<StreamId, List<String>>> models = new ArrayList<>(List.of(new TreeMap<>()));
+        for (int step = 1; step <= STEPS; step++) {
+            int which = random.nextInt(streams.size());
+            StreamValue stream = streams.get(which);
+            if (step % 100 == 0) {
+                streams.add(stream.copy());
+                models.add(new TreeMap<>(models.get(which)));
+            } else if (step % 37 == 0) {
+                stream.compact();
+            }
+            // Seconds apart, as in a slowly written stream.
+            StreamId id = new StreamId(1000L * step, 0);
+            List<String> words = List.of("field", step + "x".repeat(random.nextInt(100)));
+            add(stream, id, words, 100);
+            models.get(which).put(id, words);
+        }
+        for (int i = 0; i < streams.size(); i++) {
+            assertEquals(models.get(i), entries(streams.get(i), StreamId.MIN, StreamId.MAX, false));
+        }
+    }
+
+    @Test
     void theAccountOfMemoryFollowsTheEntries() {
         StreamValue stream = new StreamValue();
         long empty = stream.memoryBytes();
