@@ -12,8 +12,8 @@ import dev.vedette.store.command.ServerState;
  * @param resident what the operating system has given to the process
  * @param allocated occupied part of the Java heap, garbage included, and of the cells
  * @param gaps free cells between others. The heap has no gaps that last: the collector closes them
- * @param garbage what the heap holds beyond data, clients and the runtime
- * @param held size of the Java heap and of the blocks that the cells are in
+ * @param surplus what the heap has resident beyond data, clients and the runtime: garbage and free room
+ * @param held resident part of the Java heap and of the blocks that the cells are in
  * @param tables what databases take beside their entries
  * @param backlog the replication backlog
  * @param replicaBuffers what waits for replicas beyond the backlog
@@ -27,7 +27,7 @@ record MemoryFigures(
         long resident,
         long allocated,
         long gaps,
-        long garbage,
+        long surplus,
         long held,
         long tables,
         long backlog,
@@ -38,26 +38,45 @@ record MemoryFigures(
     /** What the heap may hold without any data: the runtime's own objects and a full young generation. */
     private static final long RUNTIME_HEAP_BYTES = 40L << 20;
 
+    /** What the runtime takes outside of the heap, at the least. */
+    private static final long RUNTIME_OUTSIDE_BYTES = 72L << 20;
+
     static MemoryFigures of(ServerState server) {
         MemoryUse memory = server.memory;
         long replication = memory.replicationBytes();
         long backlog = Math.min(replication - memory.retainedBytes(), server.config.getLong("repl-backlog-size"));
         long retained = server.replication.replicas().isEmpty() ? replication - backlog : memory.retainedBytes();
         long onHeap = memory.usedBytes() - server.keyspace.cellBytes() - replication;
+        long resident = MemoryUse.residentBytes();
+        long gaps = server.keyspace.freeCellBytes();
+        long blocks = server.keyspace.cellBytes() + gaps;
+        long heapUsed = MemoryUse.heapUsedBytes();
+        long heap = residentHeap(heapUsed, MemoryUse.heapCommittedBytes(), resident, blocks + replication);
         return new MemoryFigures(
                 memory.usedBytes(),
                 memory.peakBytes(),
                 memory.startupBytes(),
-                MemoryUse.residentBytes(),
-                MemoryUse.heapUsedBytes() + server.keyspace.cellBytes(),
-                server.keyspace.freeCellBytes(),
-                Math.max(0, MemoryUse.heapUsedBytes() - onHeap - RUNTIME_HEAP_BYTES),
-                MemoryUse.heapCommittedBytes() + server.keyspace.cellBytes() + server.keyspace.freeCellBytes(),
+                resident,
+                heapUsed + server.keyspace.cellBytes(),
+                gaps,
+                Math.max(0, heap - onHeap - RUNTIME_HEAP_BYTES),
+                heap + blocks,
                 server.keyspace.tableBytes(),
                 backlog,
                 replication - retained - backlog,
                 retained,
                 memory.clientBytes());
+    }
+
+    /**
+     * How much of the heap is resident, about. The collector doubles the heap's size ahead of need, and most of that is never
+     * touched.
+     *
+     * @param resident of the whole process; 0 when that is not known
+     * @param outside what data and replication take outside of the heap
+     */
+    static long residentHeap(long used, long size, long resident, long outside) {
+        return resident == 0 ? size : Math.max(used, Math.min(size, resident - outside - RUNTIME_OUTSIDE_BYTES));
     }
 
     /** What is not data. */
@@ -99,7 +118,7 @@ record MemoryFigures(
 
     /** What defragmentation and the collector could give back. */
     long wasted() {
-        return gaps + garbage;
+        return gaps + surplus;
     }
 
     /** The process as it is, over what it would be without waste. The Java runtime counts as used: it is no fragmentation. */

@@ -11,6 +11,8 @@ final class MemoryReport {
     /** Below this much data memory figures say nothing. */
     private static final long TELLING_BYTES = 5L << 20;
 
+    private static final double FRAGMENTATION_RATIO_MAX = 1.4;
+
     private MemoryReport() {}
 
     /** What is unusual, in words. */
@@ -24,9 +26,10 @@ final class MemoryReport {
             findings.add("Peak: at some time more than one and a half times as much memory was in use. The process may"
                     + " still hold what it took then; MEMORY PURGE asks to give it back.");
         }
-        if (figures.resident() > 3 * figures.used()) {
-            findings.add("Overhead: the process takes more than three times what the data needs. A smaller maximum heap"
-                    + " (-Xmx) makes the garbage collector work more and take less.");
+        if (figures.fragmentationRatio() > FRAGMENTATION_RATIO_MAX) {
+            findings.add(
+                    "Fragmentation: " + (figures.wasted() >> 20) + " MB of the process are garbage or free room. Heavy"
+                            + " writes leave that; it goes back some seconds after they end, or by MEMORY PURGE.");
         }
         if (figures.clients() > 200 * 1024L * Math.max(1, server.clients.count())) {
             findings.add(
