@@ -51,14 +51,14 @@ format: ## Brings every source file into the project's format.
 bench-quick: ## Throughput against redis-server, a few minutes.
 	bench/quick.py
 
-bench: ## All that is compared with redis-server, two hours and a half; writes docs/benchmarks/latest.md.
+bench: ## All that is compared with redis-server, three hours; writes docs/benchmarks/latest.md.
 	$(MAKE) bench-throughput bench-memory bench-churn bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover
 	bench/report.py
 
 bench-throughput: ## Ten commands, two sizes, three pipelines, against redis-server; 20 minutes.
 	bench/throughput.py
 
-bench-memory: ## Resident memory for the same data, against redis-server; 50 minutes. ARGS="--rounds 1 --only hashes".
+bench-memory: ## Resident memory for the same data, against redis-server; an hour. ARGS="--rounds 1 --only hashes".
 	bench/memory.py $(ARGS)
 
 bench-cores: ## CPU of each thread with io-threads, and what more cores allow; 10 minutes; writes docs/benchmarks/cores.md. ARGS=--short: 2.
@@ -112,7 +112,7 @@ bench-micro: bench/target/bench.jar ## Time and bytes of the store's pieces, und
 BENCH_JAVA = "$$(scripts/jdk25.sh)/bin/java" @launcher/src/dist/jvm/common.options @launcher/src/dist/jvm/store.options \
 	-cp 'bench/target/bench.jar:bench/target/lib/*'
 
-bench-churn: ## Memory of master and replica after an hour's mixed writes, against redis-server; 20 minutes. ARGS="--rounds 1".
+bench-churn: ## Memory of master and replica after an hour's mixed writes, against redis-server; half an hour. ARGS="--rounds 1".
 	bench/churn.py $(ARGS)
 
 bench-overwrites: bench/target/bench.jar ## What an hour of overwrites and deletes does to the table of strings; 2 minutes. ARGS="keys operations".

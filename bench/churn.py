@@ -3,8 +3,9 @@
 
 The keys are strings, hashes, lists, sets, sorted sets and streams in equal numbers. Every tenth key gets five times the
 writes and may grow larger; every third has long values. Elements are added, overwritten, trimmed and removed; keys are
-deleted and expire. The default is an hour at 5,000 writes a second, sent as fast as they are taken; --minutes 60 spreads
-them over the hour. At the end all three servers must have the same DEBUG DIGEST.
+deleted and expire. The default is an hour at 5,000 writes a second. Its last two minutes come at that rate, the rest as fast
+as it is taken; --minutes 60 spreads all over the hour. Resident memory is read twice a second in the last minute of the
+writes, and once more when it has stopped falling after them. At the end all three servers must have the same DEBUG DIGEST.
 """
 import argparse
 import concurrent.futures
@@ -17,8 +18,10 @@ import report
 import servers
 
 BATCH = 50_000
-# Writes that are spread come so often that the servers never rest.
-SPREAD_BATCH_SECONDS = 0.5
+# Paced writes come so often that the servers never rest.
+PACED_BATCH_SECONDS = 0.5
+PACED_SECONDS_DEFAULT = 120
+WATCHED_SECONDS = 60
 
 
 def writes(draw, keys, count):
@@ -57,6 +60,26 @@ def writes(draw, keys, count):
             yield b"XADD %b MAXLEN ~ %d * field %b\r\n" % (key, bound, value)
 
 
+def write_all(options, draw, master, replica):
+    """Resident bytes of both servers after each batch: of those at full speed, and of the last paced ones."""
+    seconds = options.minutes * 60 or 3600
+    batches = math.ceil((seconds if options.minutes else PACED_SECONDS_DEFAULT) / PACED_BATCH_SECONDS)
+    batch = math.ceil(options.writes * PACED_BATCH_SECONDS / seconds)
+    hurried = max(0, options.writes - batches * batch)
+
+    def write(count):
+        servers.feed(master.port, writes(draw, options.keys, count))
+        return master.resident_bytes(), replica.resident_bytes()
+
+    fast = [write(min(BATCH, hurried - done)) for done in range(0, hurried, BATCH)]
+    paced = []
+    began = time.monotonic()
+    for number in range(batches):
+        time.sleep(max(0, began + number * PACED_BATCH_SECONDS - time.monotonic()))
+        paced.append(write(batch))
+    return fast, paced[-int(WATCHED_SECONDS / PACED_BATCH_SECONDS):]
+
+
 def one_round(options, seed):
     """Bytes by row: ours and Redis's."""
     draw = random.Random(seed).random
@@ -64,13 +87,8 @@ def one_round(options, seed):
     with servers.starting_vedette(flags) as master, servers.vedette(flags) as replica:
         with servers.Line(replica) as line:
             servers.replicate(replica, master.warmed_up().port, line)
-        batch = math.ceil(options.writes * SPREAD_BATCH_SECONDS / (options.minutes * 60)) if options.minutes else BATCH
-        began = time.monotonic()
-        for done in range(0, options.writes, batch):
-            time.sleep(max(0, began + options.minutes * 60 * done / options.writes - time.monotonic()))
-            servers.feed(master.port, writes(draw, options.keys, min(batch, options.writes - done)))
+        fast, paced = write_all(options, draw, master, replica)
         servers.caught_up(master, [replica])
-        busy = master.resident_bytes(), replica.resident_bytes()
         rest = memory.settled(master, replica)
         if master.command("SAVE") != "OK":
             raise SystemExit("the master could not save")
@@ -81,9 +99,12 @@ def one_round(options, seed):
                 digests = set(threads.map(lambda server: server.command("DEBUG", "DIGEST"), (master, replica, redis)))
             if len(digests) != 1:
                 raise SystemExit("master, replica and Redis have different data (seed %d)" % seed)
-    return {"master, at rest": (rest[0], theirs), "replica, at rest": (rest[1], theirs),
-            "master, at the last write": (busy[0], theirs), "replica, at the last write": (busy[1], theirs),
-            "used_memory of the master": used}
+    found = {}
+    for when, samples, pick in (("at rest", [rest], max), ("in the last minute, median", paced, servers.median),
+                                ("in the last minute, peak", paced, max), ("at full speed, peak", fast, max)):
+        for who, sizes in zip(("master", "replica"), zip(*samples)):
+            found["%s, %s" % (who, when)] = pick(sizes), theirs
+    return found | {"used_memory of the master": used}
 
 
 def used_bytes(server):
@@ -100,11 +121,12 @@ def main():
     parser.add_argument("--warm-up", choices=("yes", "no"), default="yes", help="no: quicker, and nothing is kept")
     options = parser.parse_args()
     found = [one_round(options, seed) for seed in range(options.rounds)]
-    rows = [report.row(what, *memory.medians([one[what] for one in found]), "MB", None if "used_memory" in what else 1.0)
-            for what in found[0]]
+    rows = [report.row(what, *memory.medians([one[what] for one in found]), "MB",
+                       1.0 if what.endswith(("at rest", "median")) else None) for what in found[0]]
     report.show(rows)
     if options.warm_up == "yes":
-        pace = "over %g minutes" % options.minutes if options.minutes else "at full speed"
+        pace = ("over %g minutes" % options.minutes if options.minutes
+                else "(an hour's; the last two minutes at their own rate, the rest at full speed)")
         report.keep("churn", rows, "{:,} writes {} to {:,} keys of six types; resident memory beside a redis-server that has"
                     " loaded the dump. Medians of {} rounds.".format(options.writes, pace, options.keys, options.rounds))
 

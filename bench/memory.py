@@ -22,6 +22,7 @@ import start
 LOADS = (
     # what, aim, kind, keys, bytes of a string or elements of a collection
     ("1,000,000 keys, values of 3 bytes", 1.1, "string", 1_000_000, 3),
+    ("1,000,000 shorter keys (key:N), values of 3 bytes", None, "short", 1_000_000, 3),
     ("5,000,000 keys, values of 3 bytes", 0.6, "string", 5_000_000, 3),
     ("5,000,000 keys, values of 32 bytes", 0.6, "string", 5_000_000, 32),
     ("100,000 hashes of 10 fields", 0.9, "hash", 100_000, 10),
@@ -29,6 +30,7 @@ LOADS = (
     ("1,000 sorted sets of 1,000 members", 0.9, "zset", 1_000, 1_000),
     ("100,000 lists of 20 elements", 0.9, "list", 100_000, 20),
 )
+STRING_KEYS = {"string": "key:%012d", "short": "key:%d"}
 INSTANCES = 10
 SIZES = (1, 10, 100, 1_000, 100_000)
 SHORT, LONG = 12, 100
@@ -61,8 +63,8 @@ def commands(kind, count, size, length=SHORT):
     """The commands that make the data, the same for both servers."""
     together = 1 if kind == "stream" else 1000
     for key in range(count):
-        if kind == "string":
-            yield encode("SET", "key:%012d" % key, ("v%d" % key).ljust(size, "x")[:size])
+        if kind in STRING_KEYS:
+            yield encode("SET", STRING_KEYS[kind] % key, ("v%d" % key).ljust(size, "x")[:size])
             continue
         for first in range(0, size, together):
             words = [ADDS[kind], "%s:%07d" % (kind, key)]
@@ -109,8 +111,8 @@ def loads(options, wanted):
                 for server in (redis, ours):
                     fill(server, kind, count, size)
                 full = settled(ours, redis)
-            found.append(full if kind == "string" else [after - before for after, before in zip(full, empty[-1])])
-        yield report.row(what, *medians(found), "MB resident" if kind == "string" else "MB above empty", aim)
+            found.append(full if kind in STRING_KEYS else [after - before for after, before in zip(full, empty[-1])])
+        yield report.row(what, *medians(found), "MB resident" if kind in STRING_KEYS else "MB above empty", aim)
     if empty:
         yield report.row("an empty server", *medians(empty), "MB resident")
 
@@ -191,8 +193,8 @@ def main():
         parser.error("no row matches --only")
     if options.warm_up == "yes":
         report.keep("memory", report.merged("memory", rows) if options.only else rows,
-                    "Medians of %d rounds; a new process for each, after its warm-up. Bytes an element are MEMORY USAGE of"
-                    " one key, divided by its elements." % options.rounds)
+                    "Medians of %d rounds; a new process for each, after its warm-up. Keys of strings have 16 bytes unless"
+                    " the row says otherwise. Bytes an element are MEMORY USAGE of one key, divided by its elements." % options.rounds)
 
 
 if __name__ == "__main__":
