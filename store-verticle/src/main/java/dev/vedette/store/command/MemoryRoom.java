@@ -12,8 +12,14 @@ public final class MemoryRoom {
 
     private static final int CLIENT_SHARE = 4;
     private static final int CLIENT_SHARE_MIN = 16;
-    /** While there is plenty of room, it is looked at when commands have brought so many bytes, each counting for more. */
-    private static final int BYTES_BETWEEN_LOOKS = 64 * 1024;
+    /**
+     * While there is plenty of room, it is looked at when commands have brought so many bytes, each counting for more. A quick
+     * command leaves a megabyte at most, so those between two looks cannot take more than a quarter of a large room.
+     */
+    private static final int BYTES_BETWEEN_LOOKS_MIN = 64 << 10;
+
+    private static final int BYTES_BETWEEN_LOOKS_MAX = 1 << 20;
+    private static final int ROOM_SHARE_BETWEEN_LOOKS = 4096;
 
     private static final int BYTES_OF_COMMAND = 1024;
 
@@ -49,7 +55,7 @@ public final class MemoryRoom {
      * @param commandBytes the length of the command that asks
      */
     boolean isFull(int commandBytes) {
-        bytesToLook -= BYTES_OF_COMMAND + Math.min(commandBytes, BYTES_BETWEEN_LOOKS);
+        bytesToLook -= BYTES_OF_COMMAND + Math.min(commandBytes, BYTES_BETWEEN_LOOKS_MAX);
         if (bytesToLook <= 0) {
             look();
             if (leftBytes <= 0) {
@@ -73,7 +79,9 @@ public final class MemoryRoom {
     /** Measures anew. */
     public void look() {
         leftBytes = bounds.leftBytes(heapBytes(), outsideBytes());
-        bytesToLook = leftBytes < bounds.heapBytes() / 4 ? 0 : BYTES_BETWEEN_LOOKS;
+        bytesToLook = leftBytes < bounds.heapBytes() / 4
+                ? 0
+                : Math.clamp(leftBytes / ROOM_SHARE_BETWEEN_LOOKS, BYTES_BETWEEN_LOOKS_MIN, BYTES_BETWEEN_LOOKS_MAX);
     }
 
     private long heapBytes() {

@@ -6,9 +6,9 @@ import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.ValueType;
-import dev.vedette.store.keyspace.value.SetValue;
 import dev.vedette.store.session.Args;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +27,6 @@ final class Lookahead {
     /** More would push each other out of the cache before they run. */
     static final int COMMANDS_MAX = 32;
 
-    private static final Value NOTHING = new SetValue();
-
     private final Args[] parsed = new Args[COMMANDS_MAX];
     /** The parsed ones, but for a command that came in pieces, which has arguments of its own. */
     private final Args[] commands = new Args[COMMANDS_MAX];
@@ -38,7 +36,10 @@ final class Lookahead {
     private final boolean[] canonical = new boolean[COMMANDS_MAX];
     private final long[] hashes = new long[COMMANDS_MAX];
     private final @Nullable Value[] found = new Value[COMMANDS_MAX];
-    private final Value[] collections = new Value[COMMANDS_MAX];
+    /** For each command, or each element that is read ahead: its key's index in {@link #found}. */
+    private final int[] keys = new int[COMMANDS_MAX];
+
+    private final int[] places = new int[COMMANDS_MAX];
     private final int[] numbers = new int[COMMANDS_MAX];
     /** An I/O loop has parsed the commands: {@link #numbers} and {@link #hashes} are known. */
     private boolean prepared;
@@ -52,7 +53,6 @@ final class Lookahead {
         for (int i = 0; i < COMMANDS_MAX; i++) {
             parsed[i] = new Args();
             commands[i] = parsed[i];
-            collections[i] = NOTHING;
         }
     }
 
@@ -125,28 +125,45 @@ final class Lookahead {
         if (count < 2) {
             return;
         }
-        int sum = 0;
-        for (int i = 0; i < count && !prepared; i++) {
-            hashes[i] = keyHash(commands[i]);
-        }
-        database.warm(hashes, count, found);
-        int large = 0;
+        // Commands in a row often have the same key.
+        int distinct = 0;
         for (int i = 0; i < count; i++) {
-            Value value = found[i];
-            if (value != null && commands[i].count() > 2 && value.size() >= Database.WARM_FROM) {
-                collections[large] = value;
-                hashes[large++] = elementHash(value, commands[i]);
+            long hash = prepared ? hashes[i] : keyHash(commands[i]);
+            if (distinct == 0 || hash != hashes[distinct - 1]) {
+                hashes[distinct++] = hash;
+            }
+            keys[i] = distinct - 1;
+        }
+        database.warm(hashes, distinct, found);
+        warmElements();
+        Arrays.fill(found, 0, distinct, null);
+    }
+
+    /** Each step is a loop of its own: the shorter a loop, the more of its reads are under way at once. */
+    private void warmElements() {
+        int elements = 0;
+        for (int i = 0; i < count; i++) {
+            Value value = found[keys[i]];
+            if (value != null && commands[i].count() > 2 && value.isWorthWarming()) {
+                keys[elements] = keys[i];
+                hashes[elements++] = elementHash(value, commands[i]);
             }
         }
-        for (int i = 0; i < large; i++) {
-            sum += collections[i].warmSlot(hashes[i]);
+        int sum = 0;
+        for (int i = 0; i < elements; i++) {
+            sum += collection(i).warmSlot(hashes[i]);
         }
-        for (int i = 0; i < large; i++) {
-            sum += collections[i].warmElement(hashes[i]);
+        for (int i = 0; i < elements; i++) {
+            places[i] = collection(i).likelyPlace(hashes[i]);
         }
-        Arrays.fill(found, 0, count, null);
-        Arrays.fill(collections, 0, large, NOTHING);
+        for (int i = 0; i < elements; i++) {
+            sum += collection(i).warmElement(hashes[i], places[i]);
+        }
         unusedSum += sum;
+    }
+
+    private Value collection(int element) {
+        return Objects.requireNonNull(found[keys[element]]);
     }
 
     /** The hash of what most commands on such a value look for in it first. */

@@ -32,6 +32,9 @@ public final class Segment {
     private final Cells cells;
     private byte[] tags;
     private int[] places;
+    /** Their length. Kept here, so that reading a slot does not have to wait for an array's header. */
+    private int slotCount;
+
     private @Nullable Entry @Nullable [] objects;
     int used;
     final int depth;
@@ -49,6 +52,7 @@ public final class Segment {
         this.depth = depth;
         this.tags = new byte[slotCount];
         this.places = new int[slotCount];
+        this.slotCount = slotCount;
         this.visitedBySnapshot = visitedBySnapshot;
     }
 
@@ -57,8 +61,8 @@ public final class Segment {
     }
 
     /** Where a search begins: the low half of the hash, scaled to the slots. */
-    private static int home(long hash, byte[] tags) {
-        return (int) ((hash & 0xffffffffL) * tags.length >>> 32);
+    private int home(long hash) {
+        return (int) ((hash & 0xffffffffL) * slotCount >>> 32);
     }
 
     private static int next(int slot, byte[] tags) {
@@ -74,7 +78,7 @@ public final class Segment {
 
     int find(long hash, byte[] key, int offset, int length) {
         byte[] tags = this.tags;
-        int slot = probe(home(hash, tags), tag(hash), tags);
+        int slot = probe(home(hash), tag(hash), tags);
         while (slot >= 0 && !hasKey(slot, key, offset, length)) {
             slot = probe(next(slot, tags), tag(hash), tags);
         }
@@ -109,7 +113,7 @@ public final class Segment {
 
     /** The slot of the packed string in that cell. */
     int slotOf(long hash, int place) {
-        int slot = home(hash, tags);
+        int slot = home(hash);
         while (places[slot] != place) {
             if (tags[slot] == 0) {
                 throw new IllegalStateException("no slot for the cell at " + place);
@@ -121,13 +125,13 @@ public final class Segment {
 
     /** Reads where a search for that hash begins; see {@link Database#warmSlots}. */
     int warmSlot(long hash) {
-        int slot = home(hash, tags);
+        int slot = home(hash);
         return places[slot] == NEVER ? 0 : tags[slot];
     }
 
     /** The slot that a search for that hash would look at first, most likely the one, or -1. */
     int likely(long hash) {
-        return probe(home(hash, tags), tag(hash), tags);
+        return probe(home(hash), tag(hash), tags);
     }
 
     /** Number of entries. */
@@ -137,7 +141,7 @@ public final class Segment {
 
     /** Number of slots. */
     public int slotCount() {
-        return tags.length;
+        return slotCount;
     }
 
     boolean isUsed(int slot) {
@@ -210,20 +214,20 @@ public final class Segment {
 
     /** Gives memory back after many deletions; the load stays below a quarter, so it does not grow again at once. */
     void shrinkIfSparse() {
-        int slotCount = tags.length;
-        while (slotCount > SLOTS_MIN && used < slotCount >>> 3) {
-            slotCount = Math.max(SLOTS_MIN, slotCount >>> 1);
+        int slots = tags.length;
+        while (slots > SLOTS_MIN && used < slots >>> 3) {
+            slots = Math.max(SLOTS_MIN, slots >>> 1);
         }
-        if (slotCount < tags.length) {
-            resize(slotCount);
+        if (slots < tags.length) {
+            resize(slots);
         }
     }
 
     /** Shrinks to a load of three quarters, if that saves an eighth. A sixth more keys fit in before it grows again. */
     void trim() {
-        int slotCount = Math.max(SLOTS_MIN, used + used / 3 + 1);
-        if (slotCount <= tags.length - (tags.length >>> 3)) {
-            resize(slotCount);
+        int slots = Math.max(SLOTS_MIN, used + used / 3 + 1);
+        if (slots <= tags.length - (tags.length >>> 3)) {
+            resize(slots);
         }
     }
 
@@ -251,8 +255,8 @@ public final class Segment {
         return half;
     }
 
-    private void resize(int slotCount) {
-        Segment resized = new Segment(cells, depth, slotCount, visitedBySnapshot);
+    private void resize(int slots) {
+        Segment resized = new Segment(cells, depth, slots, visitedBySnapshot);
         for (int slot = 0; slot < tags.length; slot++) {
             if (tags[slot] != 0) {
                 resized.insertFrom(this, slot, hash(slot));
@@ -260,6 +264,7 @@ public final class Segment {
         }
         tags = resized.tags;
         places = resized.places;
+        slotCount = slots;
         objects = resized.objects;
     }
 
@@ -276,7 +281,7 @@ public final class Segment {
 
     /** Takes the slot for a key of that hash that is not there; there must be room. The slot's content is to be set. */
     int claim(long hash) {
-        int slot = home(hash, tags);
+        int slot = home(hash);
         while (tags[slot] != 0) {
             slot = next(slot, tags);
         }
@@ -321,7 +326,7 @@ public final class Segment {
             if (tags[next] == 0) {
                 break;
             }
-            int home = home(hash(next), tags);
+            int home = home(hash(next));
             // The entry may move back only if its home is not between the hole and where it stands.
             if (distance(home, next) >= distance(hole, next)) {
                 places[hole] = places[next];

@@ -63,6 +63,13 @@ public abstract class Value {
         return List.of();
     }
 
+    /** Whether elements are found by their hashes, and are too many to be in the processor's cache. */
+    public final boolean isWorthWarming() {
+        ValueType type = type();
+        return (type == ValueType.SET || type == ValueType.HASH || type == ValueType.ZSET)
+                && size() >= Database.WARM_FROM;
+    }
+
     /**
      * Reads where looking up an element of that hash ({@link KeyHash}) begins; see {@link Database#warmSlots}. Nothing to
      * do for values whose elements stand close together.
@@ -74,6 +81,16 @@ public abstract class Value {
     /** As {@link #warmSlot}, a step further: the element itself. */
     public int warmElement(long hash) {
         return 0;
+    }
+
+    /** Where {@link #warmElement(long, int)} is to read, as far as what {@link #warmSlot} has read tells. */
+    public int likelyPlace(long hash) {
+        return 0;
+    }
+
+    /** As {@link #warmElement(long)}, with the search done beforehand. */
+    public int warmElement(long hash, int place) {
+        return warmElement(hash);
     }
 
     /** A value of its own with the same content in the same form. */

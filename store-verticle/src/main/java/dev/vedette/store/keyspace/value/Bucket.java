@@ -189,16 +189,25 @@ final class Bucket {
                 + data[last];
     }
 
-    /** Prefetches the entry that probably has that hash, or else the place of a new one. */
-    int warmEntry(long hash) {
+    /** Where the entry begins that probably has that hash, or else a new one would; the complement of a large one's index. */
+    int likelyPlace(long hash) {
         for (int first = 0; first < count; first += Long.BYTES) {
             long matches = matches(first, hash);
             int index = first + (Long.numberOfTrailingZeros(matches) >>> 3);
             if (matches != 0 && index < count) {
-                return keyLength(index);
+                return large(index) == null ? entriesAt() + start(index) : ~index;
             }
         }
-        return data[Math.min(usedBytes(), data.length - 1)];
+        return usedBytes();
+    }
+
+    /** Prefetches the beginning of the entry at a {@link #likelyPlace}, which may lie in two cache lines. */
+    int warmEntry(int place) {
+        if (place < 0) {
+            return keyLength(~place);
+        }
+        int last = data.length - 1;
+        return data[Math.min(place, last)] + data[Math.min(place + CACHE_LINE_BYTES / 2, last)];
     }
 
     // ------------------------------------------------------------------ changing

@@ -97,9 +97,15 @@ public final class HashValue extends PackableValue {
     }
 
     @Override
-    public int warmElement(long hash) {
+    public int likelyPlace(long hash) {
         PackedTable large = table;
-        return large == null ? 0 : large.bucket(hash).warmEntry(hash);
+        return large == null ? 0 : large.bucket(hash).likelyPlace(hash);
+    }
+
+    @Override
+    public int warmElement(long hash, int place) {
+        PackedTable large = table;
+        return large == null ? 0 : large.bucket(hash).warmEntry(place);
     }
 
     /**

@@ -49,9 +49,15 @@ public final class SetValue extends PackableValue {
     }
 
     @Override
-    public int warmElement(long hash) {
+    public int likelyPlace(long hash) {
         PackedTable large = members;
-        return large == null ? 0 : large.bucket(hash).warmEntry(hash);
+        return large == null ? 0 : large.bucket(hash).likelyPlace(hash);
+    }
+
+    @Override
+    public int warmElement(long hash, int place) {
+        PackedTable large = members;
+        return large == null ? 0 : large.bucket(hash).warmEntry(place);
     }
 
     /**
