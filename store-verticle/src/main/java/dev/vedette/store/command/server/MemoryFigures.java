@@ -46,10 +46,11 @@ record MemoryFigures(
         long replication = memory.replicationBytes();
         long backlog = Math.min(replication - memory.retainedBytes(), server.config.getLong("repl-backlog-size"));
         long retained = server.replication.replicas().isEmpty() ? replication - backlog : memory.retainedBytes();
-        long onHeap = memory.usedBytes() - server.keyspace.cellBytes() - replication;
+        long cells = server.keyspace.cellBytes();
+        long onHeap = memory.usedBytes() - cells - replication;
         long resident = MemoryUse.residentBytes();
         long gaps = server.keyspace.freeCellBytes();
-        long blocks = server.keyspace.cellBytes() + gaps;
+        long blocks = cells + gaps;
         long heapUsed = MemoryUse.heapUsedBytes();
         long heap = residentHeap(heapUsed, MemoryUse.heapCommittedBytes(), resident, blocks + replication);
         return new MemoryFigures(
@@ -57,7 +58,7 @@ record MemoryFigures(
                 memory.peakBytes(),
                 memory.startupBytes(),
                 resident,
-                heapUsed + server.keyspace.cellBytes(),
+                heapUsed + cells,
                 gaps,
                 Math.max(0, heap - onHeap - RUNTIME_HEAP_BYTES),
                 heap + blocks,

@@ -650,8 +650,8 @@ public final class ListValue extends PackableValue {
     private void trim(int chunkIndex) {
         byte[] chunk = chunk(chunkIndex);
         int used = ListChunk.used(chunk);
-        int slack = chunk.length - ListChunk.HEADER_BYTES - used;
-        if (slack > Math.max(8, used >>> 3)) {
+        int capacity = chunk.length - ListChunk.HEADER_BYTES;
+        if (capacity - used > 8 && isWorthCopying(used, capacity)) {
             setChunk(
                     chunkIndex,
                     ListChunk.slice(chunk, ListChunk.start(chunk), ListChunk.end(chunk), ListChunk.count(chunk)));
