@@ -123,6 +123,7 @@ public final class ServerMain {
             log.log(Level.WARNING, "Configured to not listen anywhere, exiting.");
             exit(1);
         }
+        Preloading.meanwhile();
         Vertx vertx = NodeVertx.start(1, log);
         preloaded.join();
         ServerNode node = ServerNode.of(vertx, config, log, ProcessEnd::exit);

@@ -64,6 +64,30 @@ final class Families {
 
     private Families() {}
 
+    /** Makes the longest of the declarations that all servers share. */
+    static void prepare() {
+        var _ = List.of(
+                StringCommands.FAMILY,
+                BitCommands.FAMILY,
+                KeyCommands.FAMILY,
+                ExpiryCommands.FAMILY,
+                ListCommands.FAMILY,
+                BlockingListCommands.FAMILY,
+                HashCommands.FAMILY,
+                FieldExpiryCommands.FAMILY,
+                SetCommands.FAMILY,
+                SortedSetCommands.FAMILY,
+                SortedSetRangeCommands.FAMILY,
+                SortedSetAlgebraCommands.FAMILY,
+                GeoCommands.FAMILY,
+                StreamCommands.FAMILY,
+                StreamGroupCommands.FAMILY,
+                PubSubCommands.FAMILY,
+                CommandCommands.FAMILY,
+                LatencyCommands.FAMILY,
+                ClusterCommands.FAMILY);
+    }
+
     /** In the order of the documentation; families that reach beyond what every command sees are given those parts. */
     static List<List<Command>> of(
             ServerCollation collation,

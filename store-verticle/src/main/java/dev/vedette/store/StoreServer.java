@@ -22,6 +22,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.MasterConnection;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.value.EmptyValues;
+import dev.vedette.store.machine.MachineMemory;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.OwnKeys;
 import dev.vedette.store.role.ReplicationOutbox;
@@ -181,6 +182,12 @@ public final class StoreServer {
             }
         }
         users.load();
+    }
+
+    /** Does now what would hold up the making of the first server, and needs neither Netty nor native memory. */
+    public static void prepare() {
+        Families.prepare();
+        MachineMemory.bytes();
     }
 
     /** Where in the change stream a dump taken now stands; null when nobody could go on from there. */

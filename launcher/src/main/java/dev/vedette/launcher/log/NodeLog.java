@@ -9,11 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.text.MessageFormat;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ResourceBundle;
-import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,20 +113,13 @@ public final class NodeLog implements System.Logger {
     }
 
     private void line(Level level, String message) {
-        ZonedDateTime now = now();
+        ZonedDateTime now = LocalClock.now();
         write(formatted(level, now, message));
         Syslog system = syslog;
         if (system != null && !system.send(level, now, message) && !syslogMissed) {
             syslogMissed = true;
             write(formatted(Level.WARNING, now, "syslog-enabled is yes, but nobody takes lines at /dev/log"));
         }
-    }
-
-    /** By {@link TimeZone}: the rules behind {@code ZoneId} are a service, which is looked for in every jar. */
-    private static ZonedDateTime now() {
-        Instant now = Instant.now();
-        int offsetMillis = TimeZone.getDefault().getOffset(now.toEpochMilli());
-        return now.atZone(ZoneOffset.ofTotalSeconds(offsetMillis / 1000));
     }
 
     private String formatted(Level level, ZonedDateTime now, String message) {

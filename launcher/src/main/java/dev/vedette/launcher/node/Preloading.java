@@ -1,11 +1,15 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.store.StoreServer;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.machine.Jars;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import java.lang.foreign.Arena;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
+import java.lang.reflect.Method;
+import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -28,8 +32,7 @@ public final class Preloading {
                 TransportChoice.of();
                 initializeNativeMemory();
                 shared.complete(null);
-                // The JDK's reader of annotations, which Netty asks about each handler.
-                var _ = ChannelInitializer.class.getAnnotations();
+                readAnnotations();
                 Keyspace.prepare();
                 Jars.openOwn();
             } catch (RuntimeException | Error failure) {
@@ -38,6 +41,21 @@ public final class Preloading {
             }
         });
         return shared;
+    }
+
+    /** What the main thread can do while Netty is being initialized, without which Vert.x cannot start. */
+    public static void meanwhile() {
+        // Reads the JDK's security settings, which Netty's transport is about to need.
+        var _ = InetAddress.getLoopbackAddress();
+        StoreServer.prepare();
+    }
+
+    /** Netty asks each handler about its annotations, and the JDK generates a class for each kind of them. */
+    private static void readAnnotations() {
+        var _ = ChannelInitializer.class.getAnnotations();
+        for (Method method : ChannelInboundHandlerAdapter.class.getDeclaredMethods()) {
+            var _ = method.getAnnotations();
+        }
     }
 
     /** Names the JDK's own choice, which it makes only after it has looked for another in every jar. */

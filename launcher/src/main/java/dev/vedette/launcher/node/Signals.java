@@ -1,7 +1,7 @@
 package dev.vedette.launcher.node;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
 
@@ -21,11 +21,10 @@ public final class Signals {
         try {
             Class<?> signalClass = Class.forName("sun.misc.Signal");
             Class<?> handlerClass = Class.forName("sun.misc.SignalHandler");
-            var lookup = MethodHandles.publicLookup();
-            var make = lookup.findConstructor(signalClass, MethodType.methodType(void.class, String.class));
-            var getName = lookup.findVirtual(signalClass, "getName", MethodType.methodType(String.class));
-            var install = lookup.findStatic(
-                    signalClass, "handle", MethodType.methodType(handlerClass, signalClass, handlerClass));
+            // By reflection: method handles would generate classes during the start.
+            Constructor<?> make = signalClass.getConstructor(String.class);
+            Method getName = signalClass.getMethod("getName");
+            Method install = signalClass.getMethod("handle", signalClass, handlerClass);
             Object adapter = Proxy.newProxyInstance(
                     Signals.class.getClassLoader(), new Class<?>[] {handlerClass}, (proxy, method, arguments) -> {
                         if (method.getName().equals("handle")) {
@@ -39,9 +38,9 @@ public final class Signals {
                         };
                     });
             for (String name : names) {
-                install.invoke(make.invoke(name), adapter);
+                install.invoke(null, make.newInstance(name), adapter);
             }
-        } catch (Throwable unavailable) {
+        } catch (ReflectiveOperationException unavailable) {
             throw new IllegalStateException("this JVM has no signal handling", unavailable);
         }
     }

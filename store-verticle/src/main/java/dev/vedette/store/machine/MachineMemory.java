@@ -74,7 +74,7 @@ public final class MachineMemory {
     static long ofOption(String commandLine) {
         long bytes = Long.MAX_VALUE;
         for (String option : commandLine.split("\0")) {
-            if (option.matches(MAX_RAM + "\\d{1,12}[kKmMgGtT]?")) {
+            if (option.startsWith(MAX_RAM) && option.matches(MAX_RAM + "\\d{1,12}[kKmMgGtT]?")) {
                 String value = option.substring(MAX_RAM.length());
                 int unit = "kmgt".indexOf(Character.toLowerCase(value.charAt(value.length() - 1))) + 1;
                 bytes = Long.parseLong(unit == 0 ? value : value.substring(0, value.length() - 1)) << 10 * unit;

@@ -89,7 +89,7 @@ public final class SortedSetAlgebraCommands {
                     .keys(at(1, OVERWRITE), counted(2, READ))
                     .runs(SortedSetAlgebraCommands::zdiffstore));
 
-    private static final Comparator<ScoreSource> BY_SIZE = Comparator.comparingInt(ScoreSource::size);
+    private static final Comparator<ScoreSource> BY_SIZE = (one, other) -> Integer.compare(one.size(), other.size());
 
     private SortedSetAlgebraCommands() {}
 
