@@ -3,6 +3,7 @@ package dev.vedette.store.connection;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.ValueType;
@@ -36,9 +37,10 @@ final class Lookahead {
     private final boolean[] canonical = new boolean[COMMANDS_MAX];
     private final long[] hashes = new long[COMMANDS_MAX];
     private final @Nullable Value[] found = new Value[COMMANDS_MAX];
-    /** For each command, or each element that is read ahead: its key's index in {@link #found}. */
+    /** For each command: its key's index in {@link #found}. */
     private final int[] keys = new int[COMMANDS_MAX];
 
+    private final @Nullable ElementGroup[] groups = new ElementGroup[COMMANDS_MAX];
     private final int[] places = new int[COMMANDS_MAX];
     private final int[] numbers = new int[COMMANDS_MAX];
     /** An I/O loop has parsed the commands: {@link #numbers} and {@link #hashes} are known. */
@@ -145,25 +147,30 @@ final class Lookahead {
         for (int i = 0; i < count; i++) {
             Value value = found[keys[i]];
             if (value != null && commands[i].count() > 2 && value.isWorthWarming()) {
-                keys[elements] = keys[i];
-                hashes[elements++] = elementHash(value, commands[i]);
+                hashes[elements] = elementHash(value, commands[i]);
+                groups[elements] = value.groupToWarm(hashes[elements]);
+                elements++;
             }
         }
         int sum = 0;
         for (int i = 0; i < elements; i++) {
-            sum += collection(i).warmSlot(hashes[i]);
+            sum += group(i).warmFields();
         }
         for (int i = 0; i < elements; i++) {
-            places[i] = collection(i).likelyPlace(hashes[i]);
+            sum += group(i).warmSlot(hashes[i]);
         }
         for (int i = 0; i < elements; i++) {
-            sum += collection(i).warmElement(hashes[i], places[i]);
+            places[i] = group(i).likelyPlace(hashes[i]);
         }
+        for (int i = 0; i < elements; i++) {
+            sum += group(i).warmElement(places[i]);
+        }
+        Arrays.fill(groups, 0, elements, null);
         unusedSum += sum;
     }
 
-    private Value collection(int element) {
-        return Objects.requireNonNull(found[keys[element]]);
+    private ElementGroup group(int element) {
+        return Objects.requireNonNull(groups[element]);
     }
 
     /** The hash of what most commands on such a value look for in it first. */

@@ -1,6 +1,7 @@
 package dev.vedette.store.keyspace;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value that is an object of its own: a collection (small ones only while they are used, see {@link PackableValue}), or a
@@ -64,33 +65,25 @@ public abstract class Value {
     }
 
     /** Whether elements are found by their hashes, and are too many to be in the processor's cache. */
-    public final boolean isWorthWarming() {
-        ValueType type = type();
-        return (type == ValueType.SET || type == ValueType.HASH || type == ValueType.ZSET)
-                && size() >= Database.WARM_FROM;
+    public boolean isWorthWarming() {
+        return false;
     }
 
-    /**
-     * Reads where looking up an element of that hash ({@link KeyHash}) begins; see {@link Database#warmSlots}. Nothing to
-     * do for values whose elements stand close together.
-     */
+    /** Where an element of that hash ({@link KeyHash}) is looked for; null when the elements stand close together. */
+    public @Nullable ElementGroup groupToWarm(long hash) {
+        return null;
+    }
+
+    /** Reads where looking up an element of that hash begins; see {@link ElementGroup}. */
     public int warmSlot(long hash) {
-        return 0;
+        ElementGroup group = groupToWarm(hash);
+        return group == null ? 0 : group.warmSlot(hash);
     }
 
     /** As {@link #warmSlot}, a step further: the element itself. */
     public int warmElement(long hash) {
-        return 0;
-    }
-
-    /** Where {@link #warmElement(long, int)} is to read, as far as what {@link #warmSlot} has read tells. */
-    public int likelyPlace(long hash) {
-        return 0;
-    }
-
-    /** As {@link #warmElement(long)}, with the search done beforehand. */
-    public int warmElement(long hash, int place) {
-        return warmElement(hash);
+        ElementGroup group = groupToWarm(hash);
+        return group == null ? 0 : group.warmElement(group.likelyPlace(hash));
     }
 
     /** A value of its own with the same content in the same form. */

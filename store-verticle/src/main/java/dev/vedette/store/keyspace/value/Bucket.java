@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.KeyHash;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -22,10 +23,14 @@ import org.jspecify.annotations.Nullable;
  * <p>An entry of more than {@link #INLINE_BYTES_MAX} bytes takes no bytes here. It is an array of its own, with four bytes
  * of key length, so that no change moves more than a few kilobytes.
  */
-final class Bucket {
+final class Bucket implements ElementGroup {
 
     static final int INLINE_BYTES_MAX = 256;
 
+    /** Of a table of some 50,000 entries. */
+    private static final int ROOMY_DEPTH_MIN = 11;
+
+    private static final int ROOM_BYTES_MAX = 1024;
     private static final int SLOT_BYTES = 3;
     private static final int OBJECT_BYTES = 40;
     private static final long LOW_BITS = 0x0101010101010101L;
@@ -51,7 +56,7 @@ final class Bucket {
 
     /** An empty bucket with room for so many entries of so many bytes together. */
     Bucket(int depth, Object owner, int entries, int entryBytes) {
-        this(depth, owner, new byte[withRoom(SLOT_BYTES * slots(entries) + entryBytes)]);
+        this(depth, owner, new byte[withRoom(depth, SLOT_BYTES * slots(entries) + entryBytes)]);
     }
 
     private Bucket(int depth, Object owner, byte[] data) {
@@ -77,6 +82,13 @@ final class Bucket {
 
     private static int withRoom(int bytes) {
         return bytes + Math.max(32, bytes >>> 2);
+    }
+
+    /** In a large table a bucket of short entries has room until it splits: each copy would be garbage in the old generation. */
+    private static int withRoom(int depth, int bytes) {
+        return depth < ROOMY_DEPTH_MIN
+                ? withRoom(bytes)
+                : Math.max(withRoom(bytes), bytes + Math.min(bytes, ROOM_BYTES_MAX));
     }
 
     private int entriesAt() {
@@ -180,8 +192,14 @@ final class Bucket {
         return difference - LOW_BITS & ~difference & HIGH_BITS;
     }
 
-    /** Prefetches tags and ends. */
-    int warmSlots() {
+    @Override
+    public int warmFields() {
+        return count;
+    }
+
+    /** Reads tags and ends. */
+    @Override
+    public int warmSlot(long hash) {
         int last = Math.max(0, entriesAt() - 1);
         return data[0]
                 + data[Math.min(last, CACHE_LINE_BYTES)]
@@ -190,19 +208,21 @@ final class Bucket {
     }
 
     /** Where the entry begins that probably has that hash, or else a new one would; the complement of a large one's index. */
-    int likelyPlace(long hash) {
+    @Override
+    public int likelyPlace(long hash) {
         for (int first = 0; first < count; first += Long.BYTES) {
             long matches = matches(first, hash);
             int index = first + (Long.numberOfTrailingZeros(matches) >>> 3);
             if (matches != 0 && index < count) {
-                return large(index) == null ? entriesAt() + start(index) : ~index;
+                return inlineBytes(index) > 0 ? entriesAt() + start(index) : ~index;
             }
         }
         return usedBytes();
     }
 
-    /** Prefetches the beginning of the entry at a {@link #likelyPlace}, which may lie in two cache lines. */
-    int warmEntry(int place) {
+    /** Reads the beginning of the entry, which may lie in two cache lines. */
+    @Override
+    public int warmElement(int place) {
         if (place < 0) {
             return keyLength(~place);
         }
@@ -286,7 +306,7 @@ final class Bucket {
     }
 
     void shrinkIfSparse() {
-        int wanted = withRoom(usedBytes());
+        int wanted = withRoom(depth, usedBytes());
         if (data.length > wanted + (wanted >>> 1)) {
             data = Arrays.copyOf(data, wanted);
         }

@@ -1,5 +1,7 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
@@ -91,21 +93,15 @@ public final class HashValue extends PackableValue {
     }
 
     @Override
-    public int warmSlot(long hash) {
+    public boolean isWorthWarming() {
         PackedTable large = table;
-        return large == null ? 0 : large.bucket(hash).warmSlots();
+        return large != null && large.size() >= Database.WARM_FROM;
     }
 
     @Override
-    public int likelyPlace(long hash) {
+    public @Nullable ElementGroup groupToWarm(long hash) {
         PackedTable large = table;
-        return large == null ? 0 : large.bucket(hash).likelyPlace(hash);
-    }
-
-    @Override
-    public int warmElement(long hash, int place) {
-        PackedTable large = table;
-        return large == null ? 0 : large.bucket(hash).warmEntry(place);
+        return large == null ? null : large.bucket(hash);
     }
 
     /**

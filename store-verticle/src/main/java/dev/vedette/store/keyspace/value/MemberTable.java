@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.HashDirectory;
 import dev.vedette.store.keyspace.KeyHash;
 import java.util.Arrays;
@@ -47,7 +48,7 @@ final class MemberTable {
     private long memberBytes;
 
     /** The members whose hashes share their first {@code depth} bits. */
-    private static final class Segment {
+    private static final class Segment implements ElementGroup {
         /** Stands in no slot: comparing with it reads a slot without a branch that is ever guessed wrong. */
         private static final byte[] NEVER = {};
 
@@ -101,24 +102,33 @@ final class MemberTable {
             used++;
         }
 
-        int warmSlot(long hash) {
+        @Override
+        public int warmFields() {
+            return used;
+        }
+
+        @Override
+        public int warmSlot(long hash) {
             int slot = (int) hash & tags.length - 1;
             return slots[slot] == NEVER ? 0 : tags[slot];
         }
 
-        int warmEntry(long hash) {
+        @Override
+        public int likelyPlace(long hash) {
             byte tag = tag(hash);
             byte[] tags = this.tags;
             int mask = tags.length - 1;
             int slot = (int) hash & mask;
-            while (tags[slot] != 0) {
-                byte[] likely = tags[slot] == tag ? slots[slot] : null;
-                if (likely != null) {
-                    return likely[likely.length - 1];
-                }
+            while (tags[slot] != 0 && tags[slot] != tag) {
                 slot = slot + 1 & mask;
             }
-            return 0;
+            return slot;
+        }
+
+        @Override
+        public int warmElement(int place) {
+            byte[] likely = slots[place];
+            return likely == null ? 0 : likely[likely.length - 1];
         }
 
         boolean isFull() {
@@ -233,14 +243,9 @@ final class MemberTable {
         return 64 + directory.length * 4L + slots + memberBytes;
     }
 
-    /** See {@link dev.vedette.store.keyspace.Value#warmSlot}. */
-    int warmSlot(long hash) {
-        return directory[index(hash)].warmSlot(hash);
-    }
-
-    /** See {@link dev.vedette.store.keyspace.Value#warmElement}. */
-    int warmEntry(long hash) {
-        return directory[index(hash)].warmEntry(hash);
+    /** Where a member of that hash is or would be. */
+    ElementGroup group(long hash) {
+        return directory[index(hash)];
     }
 
     /** The entry of that member, or null; {@code hash} is {@link KeyHash#of} it. */

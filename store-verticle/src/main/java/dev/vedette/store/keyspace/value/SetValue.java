@@ -1,6 +1,8 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Decimals;
+import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
 import java.util.Arrays;
@@ -43,21 +45,15 @@ public final class SetValue extends PackableValue {
     }
 
     @Override
-    public int warmSlot(long hash) {
+    public boolean isWorthWarming() {
         PackedTable large = members;
-        return large == null ? 0 : large.bucket(hash).warmSlots();
+        return large != null && large.size() >= Database.WARM_FROM;
     }
 
     @Override
-    public int likelyPlace(long hash) {
+    public @Nullable ElementGroup groupToWarm(long hash) {
         PackedTable large = members;
-        return large == null ? 0 : large.bucket(hash).likelyPlace(hash);
-    }
-
-    @Override
-    public int warmElement(long hash, int place) {
-        PackedTable large = members;
-        return large == null ? 0 : large.bucket(hash).warmEntry(place);
+        return large == null ? null : large.bucket(hash);
     }
 
     /**

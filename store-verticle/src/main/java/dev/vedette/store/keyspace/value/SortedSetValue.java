@@ -1,5 +1,7 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
@@ -66,15 +68,15 @@ public final class SortedSetValue extends PackableValue {
     }
 
     @Override
-    public int warmSlot(long hash) {
+    public boolean isWorthWarming() {
         MemberTable large = table;
-        return large == null ? 0 : large.warmSlot(hash);
+        return large != null && large.size() >= Database.WARM_FROM;
     }
 
     @Override
-    public int warmElement(long hash) {
+    public @Nullable ElementGroup groupToWarm(long hash) {
         MemberTable large = table;
-        return large == null ? 0 : large.warmEntry(hash);
+        return large == null ? null : large.group(hash);
     }
 
     /** A sorted set of its own with the same members in the same form. */

@@ -1,10 +1,11 @@
 package dev.vedette.store.keyspace.value;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import org.junit.jupiter.api.Test;
 
-/** Where a bucket reads ahead. {@link PackedTableTest} has the rest. */
+/** Where a bucket reads ahead, and how it grows. {@link PackedTableTest} has the rest. */
 class BucketTest {
 
     private static final byte[] KEY = {'k'};
@@ -12,17 +13,31 @@ class BucketTest {
     private final Bucket bucket = new Bucket(0, this, 0, 0);
 
     @Test
+    void inALargeTableHalfABucketOfShortEntriesFillsWithoutACopy() {
+        byte[] value = new byte[14];
+        Bucket half = new Bucket(16, this, 32, 32 * (1 + KEY.length + value.length));
+        byte[] array = half.data();
+        for (int hash = 0; hash < 64; hash++) {
+            half.add(hash, KEY, 0, KEY.length, value, 0, value.length);
+            if (hash >= 32) {
+                half.shrinkIfSparse();
+            }
+        }
+        assertSame(array, half.data());
+    }
+
+    @Test
     void readsAheadWhereTheEntryIsOrANewOneWouldGo() {
         for (int index = 0; index < 40; index++) {
             long hash = 2L * index + 2;
             assertEquals(bucket.usedBytes(), bucket.likelyPlace(hash));
             bucket.trim();
-            bucket.warmEntry(bucket.likelyPlace(hash));
+            bucket.warmElement(bucket.likelyPlace(hash));
 
             int length = index % 5 == 4 ? Bucket.INLINE_BYTES_MAX : index;
             bucket.add(hash, KEY, 0, KEY.length, new byte[length], 0, length);
             if (length == Bucket.INLINE_BYTES_MAX) {
-                assertEquals(KEY.length, bucket.warmEntry(bucket.likelyPlace(hash)));
+                assertEquals(KEY.length, bucket.warmElement(bucket.likelyPlace(hash)));
             } else {
                 assertEquals(bucket.keyOffset(index) - 1, bucket.likelyPlace(hash));
             }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.value.SortedSetValue.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -178,6 +180,21 @@ class SortedSetValueTest {
         } while (cursor != 0);
         seen.removeIf(member -> member.startsWith("guest"));
         assertEquals(staying, seen);
+    }
+
+    @Test
+    void readsAheadAtTheMemberOnceThereAreMany() {
+        SortedSetValue set = SortedSetValue.forMember(1, 0, 0);
+        int found = 0;
+        for (int i = 0; i < Database.WARM_FROM; i++) {
+            assertFalse(set.isWorthWarming());
+            byte[] member = bytes("member" + i);
+            set.put(member, 0, member.length, i, 0, 0, 0);
+            found += set.warmElement(KeyHash.of(member, 0, member.length)) == member[member.length - 1] ? 1 : 0;
+        }
+        assertTrue(set.isWorthWarming());
+        // Now and then another member has the same tag.
+        assertTrue(found > Database.WARM_FROM * 0.9, found + " found");
     }
 
     @Test
