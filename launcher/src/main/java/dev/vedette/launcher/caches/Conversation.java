@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Talks to processes of this machine as clients do, and waits for them. */
@@ -107,20 +108,45 @@ final class Conversation {
         }
     }
 
-    /** Batches of sixteen commands, each batch one write. */
+    /** Batches of sixteen commands on strings, each batch one write. */
     static void work(int port, int batches) throws IOException {
         Random random = new Random(batches);
+        work(port, batches, () -> {
+            String key = "key:" + random.nextInt(WORK_KEYS);
+            return random.nextBoolean()
+                    ? RespEncoder.command("GET", key)
+                    : RespEncoder.command("SET", key, value(random.nextInt(4)));
+        });
+    }
+
+    /** As {@link #work}, on a large collection of each type and on many small ones. */
+    static void workOnCollections(int port, int batches) throws IOException {
+        Random random = new Random(batches);
+        work(port, batches, () -> {
+            String size = random.nextInt(4) == 0 ? "small:" + random.nextInt(WORK_KEYS / 20) : "large";
+            String element = "element:" + random.nextInt(WORK_KEYS / 4);
+            String value = "v".repeat(random.nextInt(8) == 0 ? 300 : 10);
+            return switch (random.nextInt(12)) {
+                case 0, 1 -> RespEncoder.command("SADD", "set:" + size, element);
+                case 2 -> RespEncoder.command("SISMEMBER", "set:" + size, element);
+                case 3, 4 -> RespEncoder.command("HSET", "hash:" + size, element, value);
+                case 5 -> RespEncoder.command("HGET", "hash:" + size, element);
+                case 6, 7 -> RespEncoder.command("ZADD", "sorted:" + size, "" + random.nextInt(100), element);
+                case 8, 9 -> RespEncoder.command("LPUSH", "list:" + size, value);
+                case 10 -> RespEncoder.command("RPOP", "list:" + size);
+                default -> RespEncoder.command("INCR", element);
+            };
+        });
+    }
+
+    private static void work(int port, int batches, Supplier<Buffer> commands) throws IOException {
         byte[] answers = new byte[1 << 16];
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) PATIENCE.toMillis());
             for (int i = 0; i < batches; i++) {
                 Buffer batch = Buffer.buffer();
                 for (int command = 0; command < 15; command++) {
-                    String key = "key:" + random.nextInt(WORK_KEYS);
-                    batch.appendBuffer(
-                            random.nextBoolean()
-                                    ? RespEncoder.command("GET", key)
-                                    : RespEncoder.command("SET", key, value(random.nextInt(4))));
+                    batch.appendBuffer(commands.get());
                 }
                 batch.appendBuffer(RespEncoder.command("PING"));
                 socket.getOutputStream().write(batch.getBytes());

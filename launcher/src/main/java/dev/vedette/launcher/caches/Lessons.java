@@ -81,6 +81,7 @@ record Lessons(Path folder, Starter start) {
         Conversation.work(port, WORK_BATCHES);
         TimeUnit.MILLISECONDS.sleep(1000);
         Conversation.talk(port, "DEBUG RELOAD");
+        Conversation.workOnCollections(port, 3 * WORK_BATCHES);
     }
 
     /** All data from a master, and then its stream. */
