@@ -12,7 +12,7 @@ PEER = os.environ.get("PEER", "redis-server")
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 PAGE_BYTES = os.sysconf("SC_PAGE_SIZE")
 REPLICATION_SECONDS_MAX = 120
-WARM_UP_SECONDS_MAX = 120
+WARM_UP_SECONDS_MAX = 400
 
 
 def free_port():
