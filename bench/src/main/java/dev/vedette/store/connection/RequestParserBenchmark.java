@@ -60,7 +60,7 @@ public class RequestParserBenchmark extends MicroBenchmark {
         int commands = 0;
         int at = 0;
         while (parser.parse(bytes, at, bytes.length, args) == RequestParser.Found.COMMAND) {
-            commands += parser.args().count();
+            commands += parser.args(args).count();
             at = parser.next();
         }
         return commands;

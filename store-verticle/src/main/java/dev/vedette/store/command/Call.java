@@ -70,24 +70,42 @@ public final class Call {
         this.database = server.keyspace.database(session.database);
     }
 
+    /**
+     * Begins the next run. References that are as in the last one are not stored again: the collector's write barrier has a fence,
+     * which waits for memory.
+     */
     void begin(Session session, Args args, Command command, boolean inTransaction) {
-        this.session = session;
-        this.args = args;
-        this.command = command;
-        this.out = session.replies();
-        this.database = server.keyspace.database(session.database);
+        if (this.session != session) {
+            this.session = session;
+        }
+        if (this.args != args) {
+            this.args = args;
+        }
+        if (this.command != command) {
+            this.command = command;
+        }
+        if (out != session.replies()) {
+            out = session.replies();
+        }
+        Database selected = server.keyspace.database(session.database);
+        if (database != selected) {
+            database = selected;
+        }
+        if (propagation != Propagation.AS_IT_CAME) {
+            propagation = Propagation.AS_IT_CAME;
+        }
         this.failed = false;
         this.inTransaction = inTransaction;
         this.changes = 0;
         this.forced = false;
-        this.propagation = Propagation.AS_IT_CAME;
-        this.encoded = null;
         this.warmedTo = 0;
     }
 
-    /** The command's own bytes, so that the change stream need not encode it again. */
-    void setEncoded(byte[] array, int offset, int length) {
-        encoded = array;
+    /** The command's own bytes, so that the change stream need not encode it again, or null; for each run of a reused call. */
+    void setEncoded(byte @Nullable [] array, int offset, int length) {
+        if (encoded != array) {
+            encoded = array;
+        }
         encodedOffset = offset;
         encodedLength = length;
     }

@@ -172,7 +172,9 @@ public final class Dispatcher {
             }
             return true;
         }
-        session.lastCommand = command.fullName();
+        if (!command.fullName().equals(session.lastCommand)) {
+            session.lastCommand = command.fullName();
+        }
         if (!command.takes(args.count()) || command.handler() == null) {
             reject(session, command, Errors.arity(command.fullName()));
             return true;
@@ -446,9 +448,7 @@ public final class Dispatcher {
         }
         depth++;
         call.begin(session, args, command, inTransaction);
-        if (encoded != null) {
-            call.setEncoded(encoded, from, length);
-        }
+        call.setEncoded(encoded, from, length);
         setExpiryMode(session, command);
         for (int i = 0; i < observers.size(); i++) {
             observers.get(i).before(session, command, args);

@@ -37,10 +37,9 @@ final class Lookahead {
     private final boolean[] canonical = new boolean[COMMANDS_MAX];
     private final long[] hashes = new long[COMMANDS_MAX];
     private final @Nullable Value[] found = new Value[COMMANDS_MAX];
-    /** For each command: its key's index in {@link #found}. */
+    /** For each command, or each element that is read ahead: its key's index in {@link #found}. */
     private final int[] keys = new int[COMMANDS_MAX];
 
-    private final @Nullable ElementGroup[] groups = new ElementGroup[COMMANDS_MAX];
     private final int[] places = new int[COMMANDS_MAX];
     private final int[] numbers = new int[COMMANDS_MAX];
     /** An I/O loop has parsed the commands: {@link #numbers} and {@link #hashes} are known. */
@@ -99,7 +98,7 @@ final class Lookahead {
         prepared = true;
         for (count = 0; count < COMMANDS_MAX && read.hasCommand(); count++) {
             read.nextCommand(parsed[count]);
-            commands[count] = parsed[count];
+            setCommand(parsed[count]);
             starts[count] = count == 0 ? from : ends[count - 1];
             ends[count] = read.commandEnd();
             canonical[count] = true;
@@ -115,11 +114,18 @@ final class Lookahead {
     }
 
     private void add(RequestParser parser, int start) {
-        commands[count] = parser.args();
+        setCommand(parser.args(parsed[count]));
         starts[count] = start;
         ends[count] = parser.next();
         canonical[count] = parser.isCanonical();
         count++;
+    }
+
+    private void setCommand(Args args) {
+        // Mostly the same as last time; see Call.begin.
+        if (commands[count] != args) {
+            commands[count] = args;
+        }
     }
 
     /** Brings what the commands will look for into the processor's cache. */
@@ -141,36 +147,41 @@ final class Lookahead {
         Arrays.fill(found, 0, distinct, null);
     }
 
-    /** Each step is a loop of its own: the shorter a loop, the more of its reads are under way at once. */
     private void warmElements() {
         int elements = 0;
         for (int i = 0; i < count; i++) {
             Value value = found[keys[i]];
             if (value != null && commands[i].count() > 2 && value.isWorthWarming()) {
-                hashes[elements] = elementHash(value, commands[i]);
-                groups[elements] = value.groupToWarm(hashes[elements]);
-                elements++;
+                keys[elements] = keys[i];
+                hashes[elements++] = elementHash(value, commands[i]);
             }
+        }
+        if (elements > 0) {
+            warmGroups(elements);
+        }
+    }
+
+    /** Each step is a loop of its own: the shorter a loop, the more of its reads are under way at once. */
+    private void warmGroups(int elements) {
+        // A new array: each store into an old one would wait for its read, in the collector's write barrier.
+        ElementGroup[] groups = new ElementGroup[elements];
+        for (int i = 0; i < elements; i++) {
+            groups[i] = Objects.requireNonNull(found[keys[i]]).groupToWarm(hashes[i]);
         }
         int sum = 0;
         for (int i = 0; i < elements; i++) {
-            sum += group(i).warmFields();
+            sum += groups[i].warmFields();
         }
         for (int i = 0; i < elements; i++) {
-            sum += group(i).warmSlot(hashes[i]);
+            sum += groups[i].warmSlot(hashes[i]);
         }
         for (int i = 0; i < elements; i++) {
-            places[i] = group(i).likelyPlace(hashes[i]);
+            places[i] = groups[i].likelyPlace(hashes[i]);
         }
         for (int i = 0; i < elements; i++) {
-            sum += group(i).warmElement(places[i]);
+            sum += groups[i].warmElement(places[i]);
         }
-        Arrays.fill(groups, 0, elements, null);
         unusedSum += sum;
-    }
-
-    private ElementGroup group(int element) {
-        return Objects.requireNonNull(groups[element]);
     }
 
     /** The hash of what most commands on such a value look for in it first. */

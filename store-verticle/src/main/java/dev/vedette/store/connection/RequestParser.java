@@ -24,7 +24,7 @@ final class RequestParser {
 
     /** What a step found. */
     enum Found {
-        /** A command is in {@link #args()}; it ends at {@link #next()}. */
+        /** A command is in {@link #args}; it ends at {@link #next()}. */
         COMMAND,
         /** Something that is no command and means nothing (an empty line) ends at {@link #next()}. */
         NOTHING,
@@ -69,7 +69,9 @@ final class RequestParser {
     private static final int TRUSTED_BYTES = 64 * 1024 * 1024;
 
     private final Limits limits;
-    private Args args = new Args();
+    /** The arguments of the command found, if it came in pieces. */
+    private @Nullable Args gathered;
+
     private int next;
     private boolean canonical;
     private String error = "";
@@ -103,11 +105,11 @@ final class RequestParser {
     }
 
     /**
-     * The command found: what {@link #parse} was given, or, for a command that came in pieces, arguments of its own.
+     * The command found: what {@link #parse} was {@code given}, or, for a command that came in pieces, arguments of its own.
      * Slices are valid while the array parsed is unchanged.
      */
-    Args args() {
-        return args;
+    Args args(Args given) {
+        return gathered == null ? given : gathered;
     }
 
     /** Position up to which bytes have been used. */
@@ -164,12 +166,12 @@ final class RequestParser {
         if (from == end) {
             return Found.MORE;
         }
-        args = into;
-        args.clear();
+        gathered = null;
+        into.clear();
         if (in[from] == '*') {
-            return array(in, from, end);
+            return array(in, from, end, into);
         }
-        return limits.isFile() ? annotation(in, from, end) : inline(in, from, end);
+        return limits.isFile() ? annotation(in, from, end) : inline(in, from, end, into);
     }
 
     private Found broken(String text) {
@@ -179,7 +181,7 @@ final class RequestParser {
 
     // ------------------------------------------------------------------ arrays of bulk strings
 
-    private Found array(byte[] in, int from, int end) {
+    private Found array(byte[] in, int from, int end, Args args) {
         if (!line(in, from + 1, end)) {
             return end - from > LINE_BYTES_MAX ? broken("too big mbulk count string") : Found.MORE;
         }
@@ -275,12 +277,12 @@ final class RequestParser {
                 part.filled = 0;
                 at = lineEnd;
             }
-            int gathered = gather(part, in, at, end);
-            if (gathered < 0) {
+            int taken = gather(part, in, at, end);
+            if (taken < 0) {
                 error = "OOM no memory for an argument of " + part.largeLength + " bytes";
                 return Found.BROKEN;
             }
-            at += gathered;
+            at += taken;
             if (part.filled < part.largeLength || end - at < 2) {
                 next = at;
                 return Found.MORE;
@@ -298,7 +300,7 @@ final class RequestParser {
             part.missing--;
         }
         partial = null;
-        args = part.args;
+        gathered = part.args;
         canonical = false;
         next = at;
         return Found.COMMAND;
@@ -380,7 +382,7 @@ final class RequestParser {
         return at == end ? Found.MORE : Found.NOTHING;
     }
 
-    private Found inline(byte[] in, int from, int end) {
+    private Found inline(byte[] in, int from, int end, Args args) {
         int at = from;
         while (at < end && in[at] != '\n') {
             at++;

@@ -237,7 +237,9 @@ public final class Keyspace {
     /** Sets what lookups do with expired entries; answers what they did before. */
     public ExpiryMode setExpiryMode(ExpiryMode mode) {
         ExpiryMode before = expiryMode;
-        expiryMode = mode;
+        if (mode != before) {
+            expiryMode = mode;
+        }
         return before;
     }
 

@@ -52,7 +52,10 @@ public final class Args {
             offsets = Arrays.copyOf(offsets, larger);
             lengths = Arrays.copyOf(lengths, larger);
         }
-        arrays[count] = array;
+        // Mostly the array of the command before, and storing a reference costs the collector's write barrier.
+        if (arrays[count] != array) {
+            arrays[count] = array;
+        }
         offsets[count] = offset;
         lengths[count++] = length;
     }

@@ -70,7 +70,7 @@ class LongStringTest {
             from = parser.next();
         }
         assertEquals(Found.COMMAND, found);
-        server.dispatcher.dispatch(client.session(), parser.args(), command, 0, command.length);
+        server.dispatcher.dispatch(client.session(), parser.args(new Args()), command, 0, command.length);
         assertEquals(new Reply.Simple("OK"), client.next());
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An entry of more than {@link #INLINE_BYTES_MAX} bytes takes no bytes here. It is an array of its own, with four bytes
  * of key length, so that no change moves more than a few kilobytes.
  */
-final class Bucket implements ElementGroup {
+final class Bucket extends ElementGroup {
 
     static final int INLINE_BYTES_MAX = 256;
 

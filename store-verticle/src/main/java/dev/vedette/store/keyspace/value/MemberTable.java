@@ -48,7 +48,7 @@ final class MemberTable {
     private long memberBytes;
 
     /** The members whose hashes share their first {@code depth} bits. */
-    private static final class Segment implements ElementGroup {
+    private static final class Segment extends ElementGroup {
         /** Stands in no slot: comparing with it reads a slot without a branch that is ever guessed wrong. */
         private static final byte[] NEVER = {};
 
