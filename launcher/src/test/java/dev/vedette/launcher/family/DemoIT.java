@@ -19,12 +19,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a newcomer meets it: what it prints is typed, and does what it says. */
 class DemoIT {
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // a demo that fails refers to its logs
     Path directory;
 
     private FamilyPlan plan() throws IOException {
