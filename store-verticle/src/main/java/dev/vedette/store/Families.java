@@ -56,37 +56,44 @@ import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.snapshot.Saving;
 import dev.vedette.store.snapshot.Snapshots;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Every family of commands that a server has: the one list from which its {@link CommandTable} is made. */
 final class Families {
 
+    private static final List<List<Command>> BEFORE_SORT = List.of(
+            StringCommands.FAMILY,
+            BitCommands.FAMILY,
+            HyperLogLogCommands.FAMILY,
+            KeyCommands.FAMILY,
+            ExpiryCommands.FAMILY,
+            ScanCommands.FAMILY);
+
+    private static final List<List<Command>> AFTER_SORT = List.of(
+            DumpCommands.FAMILY,
+            MigrateCommand.FAMILY,
+            ListCommands.FAMILY,
+            BlockingListCommands.FAMILY,
+            HashCommands.FAMILY,
+            FieldExpiryCommands.FAMILY,
+            SetCommands.FAMILY,
+            SortedSetCommands.FAMILY,
+            SortedSetRangeCommands.FAMILY,
+            SortedSetAlgebraCommands.FAMILY,
+            GeoCommands.FAMILY,
+            StreamCommands.FAMILY,
+            StreamReads.FAMILY,
+            StreamGroupCommands.FAMILY,
+            StreamClaims.FAMILY,
+            StreamInfo.FAMILY);
+
     private Families() {}
 
-    /** Makes the longest of the declarations that all servers share. */
-    static void prepare() {
-        var _ = List.of(
-                StringCommands.FAMILY,
-                BitCommands.FAMILY,
-                KeyCommands.FAMILY,
-                ExpiryCommands.FAMILY,
-                ListCommands.FAMILY,
-                BlockingListCommands.FAMILY,
-                HashCommands.FAMILY,
-                FieldExpiryCommands.FAMILY,
-                SetCommands.FAMILY,
-                SortedSetCommands.FAMILY,
-                SortedSetRangeCommands.FAMILY,
-                SortedSetAlgebraCommands.FAMILY,
-                GeoCommands.FAMILY,
-                StreamCommands.FAMILY,
-                StreamGroupCommands.FAMILY,
-                PubSubCommands.FAMILY,
-                CommandCommands.FAMILY,
-                LatencyCommands.FAMILY,
-                ClusterCommands.FAMILY);
-    }
+    /** Initializes this class, and with it most of the declarations that all servers share. */
+    static void prepare() {}
 
     /** In the order of the documentation; families that reach beyond what every command sees are given those parts. */
     static List<List<Command>> of(
@@ -103,30 +110,11 @@ final class Families {
             Failover failover,
             ReplicationOutbox outbox,
             Executor aside) {
-        return List.of(
-                StringCommands.FAMILY,
-                BitCommands.FAMILY,
-                HyperLogLogCommands.FAMILY,
-                KeyCommands.FAMILY,
-                ExpiryCommands.FAMILY,
-                ScanCommands.FAMILY,
-                new SortCommands(collation).family(),
-                DumpCommands.FAMILY,
-                MigrateCommand.FAMILY,
-                ListCommands.FAMILY,
-                BlockingListCommands.FAMILY,
-                HashCommands.FAMILY,
-                FieldExpiryCommands.FAMILY,
-                SetCommands.FAMILY,
-                SortedSetCommands.FAMILY,
-                SortedSetRangeCommands.FAMILY,
-                SortedSetAlgebraCommands.FAMILY,
-                GeoCommands.FAMILY,
-                StreamCommands.FAMILY,
-                StreamReads.FAMILY,
-                StreamGroupCommands.FAMILY,
-                StreamClaims.FAMILY,
-                StreamInfo.FAMILY,
+        List<List<Command>> families = new ArrayList<>(BEFORE_SORT);
+        families.add(new SortCommands(collation).family());
+        families.addAll(AFTER_SORT);
+        Collections.addAll(
+                families,
                 new ConnectionCommands(users).family(),
                 new ClientCommands(users).family(),
                 PubSubCommands.FAMILY,
@@ -147,6 +135,7 @@ final class Families {
                 new ReplicationCommands(roles, failover, outbox, users).family(),
                 ClusterCommands.FAMILY,
                 ModuleCommands.FAMILY);
+        return families;
     }
 
     /** With save points, the RDB file becomes empty, too. */

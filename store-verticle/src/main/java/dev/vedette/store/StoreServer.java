@@ -22,7 +22,6 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.MasterConnection;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.value.EmptyValues;
-import dev.vedette.store.machine.MachineMemory;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.OwnKeys;
 import dev.vedette.store.role.ReplicationOutbox;
@@ -187,7 +186,6 @@ public final class StoreServer {
     /** Does now what would hold up the making of the first server, and needs neither Netty nor native memory. */
     public static void prepare() {
         Families.prepare();
-        MachineMemory.bytes();
     }
 
     /** Where in the change stream a dump taken now stands; null when nobody could go on from there. */

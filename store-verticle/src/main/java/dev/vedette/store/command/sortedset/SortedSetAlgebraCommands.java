@@ -89,6 +89,7 @@ public final class SortedSetAlgebraCommands {
                     .keys(at(1, OVERWRITE), counted(2, READ))
                     .runs(SortedSetAlgebraCommands::zdiffstore));
 
+    // Comparator.comparingInt would generate a class during the start.
     private static final Comparator<ScoreSource> BY_SIZE = (one, other) -> Integer.compare(one.size(), other.size());
 
     private SortedSetAlgebraCommands() {}
