@@ -79,7 +79,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        output.takePath(new DirectPath(socket, ctx));
+        output.takePath(new DirectPath(socket, ctx, clients.writeBuffers()));
     }
 
     @Override

@@ -229,5 +229,6 @@ public final class ClientServer {
                 connection.closeNow();
             }
         }
+        clients.writeBuffers().close();
     }
 }

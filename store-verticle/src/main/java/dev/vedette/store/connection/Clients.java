@@ -50,6 +50,7 @@ final class Clients {
     private final Executor loop;
     private final Users users;
     private final IoThreads ioThreads;
+    private final WriteBuffers writeBuffers = new WriteBuffers();
     private byte @Nullable [] replyArray;
     private @Nullable Lookahead lookahead = new Lookahead();
     private byte[] scratch = new byte[SCRATCH_BYTES];
@@ -120,6 +121,10 @@ final class Clients {
         if (borrowedReplyArray.length == REPLY_BYTES) {
             replyArray = borrowedReplyArray;
         }
+    }
+
+    WriteBuffers writeBuffers() {
+        return writeBuffers;
     }
 
     /** The one that all connections use in turn; to be given back. */
@@ -356,6 +361,7 @@ final class Clients {
 
     /** To be called each second: closes idle clients and those over a soft limit, gives idle ones' buffers back. */
     void everySecond() {
+        writeBuffers.freeUnused();
         long now = server.nowMillis();
         long timeoutMillis = server.settings.timeoutSeconds * 1000L;
         for (Session session : new ArrayList<>(server.clients.all())) {

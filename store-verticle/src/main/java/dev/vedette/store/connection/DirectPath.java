@@ -10,7 +10,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.vertx.core.net.NetSocket;
 
 /** The path to a socket on the store's own event loop. */
-record DirectPath(NetSocket socket, ChannelHandlerContext context) implements SocketPath {
+record DirectPath(NetSocket socket, ChannelHandlerContext context, WriteBuffers buffers) implements SocketPath {
 
     /** Bytes that wait in a channel; may be asked from any thread. */
     static long unsentBytesOf(Channel channel) {
@@ -20,12 +20,22 @@ record DirectPath(NetSocket socket, ChannelHandlerContext context) implements So
 
     @Override
     public void write(byte[] bytes, int length) {
-        context.write(context.alloc().directBuffer(length).writeBytes(bytes, 0, length), context.voidPromise());
+        for (int at = 0; at < length; at += WriteBuffers.BUFFER_BYTES) {
+            int count = Math.min(length - at, WriteBuffers.BUFFER_BYTES);
+            context.write(bufferFor(count).writeBytes(bytes, at, count), context.voidPromise());
+        }
     }
 
     @Override
     public void write(ByteBuf piece, int length) {
-        context.write(context.alloc().directBuffer(length).writeBytes(piece, length), context.voidPromise());
+        for (int at = 0; at < length; at += WriteBuffers.BUFFER_BYTES) {
+            int count = Math.min(length - at, WriteBuffers.BUFFER_BYTES);
+            context.write(bufferFor(count).writeBytes(piece, count), context.voidPromise());
+        }
+    }
+
+    private ByteBuf bufferFor(int bytes) {
+        return bytes <= WriteBuffers.SHORT_BYTES_MAX ? context.alloc().directBuffer(bytes) : buffers.take();
     }
 
     @Override
