@@ -197,14 +197,15 @@ final class Bucket extends ElementGroup {
         return count;
     }
 
-    /** Reads tags and ends. */
+    /** Reads tags, ends, and where the large entries are. */
     @Override
     public int warmSlot(long hash) {
         int last = Math.max(0, entriesAt() - 1);
         return data[0]
                 + data[Math.min(last, CACHE_LINE_BYTES)]
                 + data[Math.min(last, 2 * CACHE_LINE_BYTES)]
-                + data[last];
+                + data[last]
+                + (large == null ? 0 : large.length);
     }
 
     /** Where the entry begins that probably has that hash, or else a new one would; the complement of a large one's index. */
@@ -214,17 +215,23 @@ final class Bucket extends ElementGroup {
             long matches = matches(first, hash);
             int index = first + (Long.numberOfTrailingZeros(matches) >>> 3);
             if (matches != 0 && index < count) {
-                return inlineBytes(index) > 0 ? entriesAt() + start(index) : ~index;
+                return large(index) == null ? entriesAt() + start(index) : ~index;
             }
         }
         return usedBytes();
     }
 
-    /** Reads the beginning of the entry, which may lie in two cache lines. */
+    /** Reads the beginning of the entry, which may lie in two cache lines; of a large one, up to six. */
     @Override
     public int warmElement(int place) {
         if (place < 0) {
-            return keyLength(~place);
+            byte[] own = array(~place);
+            int end = own.length - 1;
+            return own[CACHE_LINE_BYTES - 1]
+                    + own[2 * CACHE_LINE_BYTES - 1]
+                    + own[3 * CACHE_LINE_BYTES - 1]
+                    + own[4 * CACHE_LINE_BYTES - 1]
+                    + own[Math.min(end, 5 * CACHE_LINE_BYTES - 1)];
         }
         int last = data.length - 1;
         return data[Math.min(place, last)] + data[Math.min(place + CACHE_LINE_BYTES / 2, last)];

@@ -34,10 +34,12 @@ class BucketTest {
             bucket.trim();
             bucket.warmElement(bucket.likelyPlace(hash));
 
-            int length = index % 5 == 4 ? Bucket.INLINE_BYTES_MAX : index;
+            int shortestLarge = Bucket.INLINE_BYTES_MAX - KEY.length;
+            int length = index % 5 == 4 ? shortestLarge : index;
             bucket.add(hash, KEY, 0, KEY.length, new byte[length], 0, length);
-            if (length == Bucket.INLINE_BYTES_MAX) {
-                assertEquals(KEY.length, bucket.warmElement(bucket.likelyPlace(hash)));
+            if (length == shortestLarge) {
+                assertEquals(~index, bucket.likelyPlace(hash));
+                bucket.warmElement(~index);
             } else {
                 assertEquals(bucket.keyOffset(index) - 1, bucket.likelyPlace(hash));
             }
