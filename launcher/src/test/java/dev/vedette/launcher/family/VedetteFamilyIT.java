@@ -29,6 +29,22 @@ class VedetteFamilyIT {
     }
 
     @Test
+    void aServerThatHasStoppedHasLeftItsPort() throws Exception {
+        try (VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 0, 0))) {
+            Node server = family.master();
+            for (int life = 0; life < 100; life++) {
+                try (Jedis client = client(server)) {
+                    Eventually.equal("answer of " + server, "PONG", client::ping);
+                    family.stop(server);
+                    assertFalse(FamilyPlan.isTaken(server.port()), "still listens after life " + life);
+                }
+                family.start(server);
+                Eventually.equal("role of " + server, "master", () -> role(server));
+            }
+        }
+    }
+
+    @Test
     void failsOverAndIsTakenUpAgain() throws Exception {
         FamilyPlan free = FamilyPlan.onFreePorts(directory, 2, 3);
         FamilyPlan plan = new FamilyPlan(directory, free.masterPort(), 2, free.sentinelPort(), 3, 0, 5000);

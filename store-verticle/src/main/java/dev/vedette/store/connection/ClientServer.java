@@ -42,6 +42,8 @@ public final class ClientServer {
     private final ListeningPort plain;
     private final ListeningPort encrypted;
     private final List<NetServer> unix = new ArrayList<>();
+    /** The ends of the listening sockets that were told to close. */
+    private final List<Future<Void>> closing = new ArrayList<>();
 
     /**
      * @param encryption of the clients that come by {@code tls-port}
@@ -197,9 +199,14 @@ public final class ClientServer {
         clients.everySecond();
     }
 
-    /** Listens no more; clients may still be told what they asked for. */
+    /**
+     * Listens no more; clients may still be told what they asked for.
+     *
+     * @return completes when the ports are free, also if it was an earlier call that began to close them
+     */
     public Future<Void> stopListening() {
-        List<Future<Void>> closing = new ArrayList<>(List.of(plain.close(), encrypted.close()));
+        closing.add(plain.close());
+        closing.add(encrypted.close());
         if (!unix.isEmpty()) {
             unix.forEach(listening -> closing.add(stop(listening)));
             unix.clear();
@@ -209,7 +216,7 @@ public final class ClientServer {
                 server.log.log(Level.WARNING, "Cannot remove the Unix socket: " + e.getMessage());
             }
         }
-        return Future.join(closing).mapEmpty();
+        return Future.join(List.copyOf(closing)).mapEmpty();
     }
 
     /** Whether I/O threads have sockets, and so perhaps replies that are still to be sent. */
