@@ -18,7 +18,7 @@ final class OneRingTransport extends IoUringTransport {
         if (type == ACCEPTOR_EVENT_LOOP_GROUP && loops != null) {
             return loops;
         }
-        loops = super.eventLoopGroup(type, threads, threadFactory, ioRatio);
+        loops = new RingLoops(threads, threadFactory, ioHandlerFactory());
         return loops;
     }
 }

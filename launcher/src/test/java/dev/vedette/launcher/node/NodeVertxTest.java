@@ -3,8 +3,13 @@ package dev.vedette.launcher.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -32,5 +37,30 @@ class NodeVertxTest {
             vertx.close().await(30, TimeUnit.SECONDS);
         }
         assertTrue(vertx.eventLoopGroup().isShuttingDown());
+    }
+
+    @Test
+    void aSocketThatClosesInTheLastTurnIsClosedForItsPeer() throws Exception {
+        VertxInternal vertx = (VertxInternal) NodeVertx.start(1, System.getLogger("test"));
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            NetSocket socket = vertx.createNetClient()
+                    .connect(server.getLocalPort(), "127.0.0.1")
+                    .await(30, TimeUnit.SECONDS);
+            try (Socket peer = server.accept()) {
+                Channel channel =
+                        ((NetSocketInternal) socket).channelHandlerContext().channel();
+                channel.eventLoop().execute(() -> {
+                    channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {'+'}));
+                    channel.close();
+                    vertx.eventLoopGroup().shutdownGracefully(0, 30, TimeUnit.SECONDS);
+                });
+                peer.setSoTimeout(30_000);
+                assertEquals('+', peer.getInputStream().read());
+                assertEquals(-1, peer.getInputStream().read());
+            }
+        } finally {
+            vertx.acceptorEventLoopGroup().shutdownGracefully(0, 30, TimeUnit.SECONDS);
+        }
+        assertTrue(vertx.eventLoopGroup().awaitTermination(30, TimeUnit.SECONDS));
     }
 }
