@@ -10,9 +10,11 @@ import dev.vedette.wire.testing.Eventually;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import redis.clients.jedis.Jedis;
 
 /** A family inside this JVM: replication, a failover, a return, and a second life in the same directory. */
+@Isolated("a process that another test spawns holds the sockets of this JVM for some milliseconds")
 class VedetteFamilyIT {
 
     @TempDir
