@@ -239,6 +239,11 @@ class FiguresRedisIT {
                 use(here);
                 redisReplica.awaitSynced(redis);
                 ourReplica.awaitSynced(ours);
+                for (Talk master : List.of(there, here)) {
+                    Eventually.holds(
+                            "the connection that asked for the offset has left",
+                            () -> assertEquals("1", info(master, "clients").get("connected_clients")));
+                }
                 compare(info(there, "everything"), info(here, "everything"));
                 for (String section : List.of("replication", "persistence")) {
                     compare(info(thereBehind, section), info(hereBehind, section));
