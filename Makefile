@@ -1,7 +1,7 @@
 # `make help` lists the targets. Maven runs on the JDK that scripts/jdk25.sh finds, because the formatter must parse Java 25.
 MVN = JAVA_HOME="$$(scripts/jdk25.sh)" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC $$MAVEN_OPTS" mvn -B -ntp
 
-.PHONY: help build packages image test-packages test-kubernetes test test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
+.PHONY: help tools lint build packages image test-packages test-kubernetes test test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
 	bench-proportion bench-first-calls bench-console format
@@ -25,8 +25,14 @@ test-kubernetes: ## Validate the Kubernetes manifests and test their startup scr
 	packaging/kubernetes/check.sh
 	packaging/kubernetes/test_family.py
 
-test: ## Install missing test tools, then run all checks and tests. IO_THREADS=4 forces I/O threads.
-	scripts/install-test-tools.sh
+tools: ## List the missing linters and test tools, then install them.
+	@scripts/install-test-tools.sh
+
+lint: ## Lint and type-check the Python, shell and JavaScript files and the workflow.
+	@. scripts/tools-env.sh && scripts/lint/lint.py
+
+test: tools ## Install missing test tools, then run all checks and tests. IO_THREADS=4 forces I/O threads.
+	@$(MAKE) --no-print-directory lint
 	$(MVN) verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
 
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
