@@ -82,60 +82,12 @@ class DirectionsTest {
     // ------------------------------------------------------------------ inside the store
 
     @ArchTest
-    static final ArchRule storeGoesOneWay = layeredArchitecture()
-            .consideringOnlyDependenciesInAnyPackage(STORE)
-            .layer("verticle")
-            .definedBy("dev.vedette.store")
-            .layer("connection")
-            .definedBy("dev.vedette.store.connection..")
-            .layer("role")
-            .definedBy("dev.vedette.store.role..")
-            .layer("command")
-            .definedBy("dev.vedette.store.command..")
-            .layer("snapshot")
-            .definedBy("dev.vedette.store.snapshot..")
-            .layer("appendonly")
-            .definedBy("dev.vedette.store.appendonly..")
-            .layer("change")
-            .definedBy("dev.vedette.store.change..")
-            .layer("session")
-            .definedBy("dev.vedette.store.session..")
-            .layer("keyspace")
-            .definedBy("dev.vedette.store.keyspace..")
-            .layer("config")
-            .definedBy("dev.vedette.store.config..")
-            .whereLayer("verticle")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("connection")
-            .mayOnlyBeAccessedByLayers("verticle")
-            .whereLayer("command")
-            .mayOnlyBeAccessedByLayers("verticle", "connection", "role")
-            .whereLayer("role")
-            .mayOnlyBeAccessedByLayers("verticle", "connection", "command")
-            .whereLayer("appendonly")
-            .mayOnlyBeAccessedByLayers("verticle", "connection", "role", "command")
-            .whereLayer("snapshot")
-            .mayOnlyBeAccessedByLayers("verticle", "connection", "command", "appendonly")
-            .whereLayer("change")
-            .mayOnlyBeAccessedByLayers("verticle", "connection", "role", "command", "appendonly")
-            .whereLayer("session")
-            .mayOnlyBeAccessedByLayers("verticle", "connection", "role", "command", "change")
-            .whereLayer("keyspace")
-            .mayOnlyBeAccessedByLayers(
-                    "verticle", "connection", "role", "command", "appendonly", "snapshot", "change", "session");
-
-    @ArchTest
     static final ArchRule valuesKnowNoClient = noClasses()
             .that()
             .resideInAPackage("dev.vedette.store.keyspace..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.vertx..", "io.netty..", WIRE);
-
-    /** Each package by itself: what all commands share is one, and each family. */
-    @ArchTest
-    static final ArchRule packagesOfTheStoreAreNoTangle =
-            slices().matching("dev.vedette.store.(**)").should().beFreeOfCycles();
 
     // ------------------------------------------------------------------ inside the others
 

@@ -1,6 +1,7 @@
 package dev.vedette.store;
 
 import dev.vedette.store.command.ServerState;
+import dev.vedette.store.heap.CompactionPolicy;
 import dev.vedette.store.keyspace.ExpiryMode;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -10,30 +10,35 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Eviction;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.ServerState;
-import dev.vedette.store.command.acl.Users;
-import dev.vedette.store.command.persistence.Reload;
-import dev.vedette.store.command.persistence.Shutdown;
-import dev.vedette.store.command.scripting.Scripting;
-import dev.vedette.store.command.server.CommandObserver;
 import dev.vedette.store.config.ConfigLine;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.MasterConnection;
+import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.family.persistence.Reload;
+import dev.vedette.store.family.persistence.Shutdown;
+import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.family.server.CommandObserver;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.value.EmptyValues;
+import dev.vedette.store.load.AppendOnlyReload;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ProcessPauseGuard;
 import dev.vedette.store.role.ReplicaLocalExpiry;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.ReplicationReports;
+import dev.vedette.store.role.ReplicationSettings;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.ReplicationPoint;
 import dev.vedette.store.snapshot.Saving;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
 import dev.vedette.store.snapshot.Snapshots;
+import dev.vedette.store.sync.FullSync;
+import dev.vedette.store.sync.ReplicationInbox;
 import dev.vedette.wire.bus.ToReplication;
+import io.vertx.core.Context;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -124,9 +129,10 @@ public final class StoreServer {
         master = fromMaster;
         roles = new Roles(server, dispatcher, records, localExpiry, pauseGuard, fromMaster, environment::roleChanged);
         Failover failover = new Failover(server, roles);
-        ReplicationReports told = new ReplicationReports(server, dispatcher, records, roles, failover, pauseGuard);
-        server.appendOnly.progress.onProgress(told::saved);
-        reports = told;
+        ReplicationReports replicationReports =
+                new ReplicationReports(server, dispatcher, records, roles, failover, pauseGuard);
+        server.appendOnly.progress.onProgress(replicationReports::saved);
+        reports = replicationReports;
 
         snapshotEnvironment = new SnapshotEnvironment(
                 environment::later,
@@ -185,6 +191,16 @@ public final class StoreServer {
      */
     public static void prepare() {
         Families.prepare();
+    }
+
+    /**
+     * Creates the handler of the replication verticle's messages.
+     *
+     * @param onGarbage called when a full sync has dropped the dataset
+     */
+    ReplicationInbox newInbox(Runnable onGarbage, Context context) {
+        FullSync fullSync = new FullSync(state, scripting, roles, master, saving, appendOnly, loader, onGarbage);
+        return new ReplicationInbox(state, scripting, outbox, roles, reports, master, snapshots, fullSync, context);
     }
 
     /** Returns the replication position for a dump taken now, or null if the server takes no part in replication. */

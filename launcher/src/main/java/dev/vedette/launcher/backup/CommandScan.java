@@ -2,9 +2,9 @@ package dev.vedette.launcher.backup;
 
 import dev.vedette.launcher.backup.FileReport.Damage;
 import dev.vedette.launcher.backup.FileReport.Kind;
-import dev.vedette.store.command.server.CommandSyntax;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.AofReader;
+import dev.vedette.store.family.server.CommandSyntax;
 import dev.vedette.store.session.Args;
 import dev.vedette.wire.syntax.ByteText;
 import dev.vedette.wire.syntax.Quoting;

@@ -132,6 +132,15 @@ public final class ServerState {
         keyspace.setListener(keyChanges);
     }
 
+    /** Deletes all keys and notifies watching, tracking and blocked clients. */
+    public void deleteAllKeys() {
+        for (int i = 0; i < keyspace.databaseCount(); i++) {
+            keyChanges.emptied(keyspace.database(i));
+            keyspace.database(i).clear();
+            keyWaits.databaseChanged(i);
+        }
+    }
+
     /** See {@link Clock#tick}. */
     public long tick() {
         return clock.tick();

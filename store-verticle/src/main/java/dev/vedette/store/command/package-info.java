@@ -1,5 +1,5 @@
 /**
- * Command declarations, the command table and the dispatcher. Each command family has a subpackage.
+ * Command declarations, the command table and the dispatcher. The command families are in {@code family}.
  *
  * <p>Input: a session and its arguments. Output, all through {@link dev.vedette.store.command.Call}: a reply, keyspace
  * changes, and notifications to WATCH, blocked clients, subscribers and the change stream. Thread: the store's event

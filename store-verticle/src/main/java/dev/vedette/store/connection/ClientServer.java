@@ -2,8 +2,8 @@ package dev.vedette.store.connection;
 
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.ServerState;
-import dev.vedette.store.command.acl.Users;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.session.Session;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

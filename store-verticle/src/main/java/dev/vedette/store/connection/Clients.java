@@ -4,7 +4,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.ServerState;
-import dev.vedette.store.command.acl.Users;
+import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.session.Session;
 import dev.vedette.wire.bus.ReplicaSocket;
 import dev.vedette.wire.socket.AcceptPause;

@@ -1,0 +1,84 @@
+package dev.vedette.store.family.acl;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ACL LOG: denied commands and failed logins, newest first. A recent duplicate increments the existing entry's
+ * count.
+ */
+final class SecurityLog {
+
+    private static final long SAME_WITHIN_MILLIS = 60_000;
+    private static final int DUPLICATE_SEARCH_MAX = 10;
+
+    /**
+     * A denied command or failed login.
+     *
+     * @param context toplevel, multi or lua
+     * @param object the denied command, key or channel, or the command used to authenticate
+     */
+    record Violation(Denial.Reason reason, String context, String object, String user) {}
+
+    /** A log entry: the denied action, its count and the time of its last occurrence. */
+    static final class Entry {
+        final Violation violation;
+        long count = 1;
+        long atMillis;
+        String client;
+
+        Entry(Violation violation, long atMillis, String client) {
+            this.violation = violation;
+            this.atMillis = atMillis;
+            this.client = client;
+        }
+    }
+
+    private final Deque<Entry> entries = new ArrayDeque<>();
+
+    /**
+     * Adds an entry, or merges it with a recent duplicate.
+     *
+     * @param client the client's CLIENT LIST line
+     * @param lengthMax maximum number of entries to keep
+     */
+    void add(Violation violation, long nowMillis, String client, long lengthMax) {
+        Entry same = takeSame(violation, nowMillis);
+        if (same != null) {
+            same.count++;
+            same.atMillis = nowMillis;
+            same.client = client;
+            entries.addFirst(same);
+            return;
+        }
+        entries.addFirst(new Entry(violation, nowMillis, client));
+        while (entries.size() > lengthMax) {
+            entries.removeLast();
+        }
+    }
+
+    private @Nullable Entry takeSame(Violation violation, long nowMillis) {
+        Iterator<Entry> newest = entries.iterator();
+        for (int i = 0; i < DUPLICATE_SEARCH_MAX && newest.hasNext(); i++) {
+            Entry entry = newest.next();
+            if (entry.violation.equals(violation) && Math.abs(nowMillis - entry.atMillis) <= SAME_WITHIN_MILLIS) {
+                newest.remove();
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    /** Returns up to {@code count} entries, newest first. */
+    List<Entry> newest(long count) {
+        return new ArrayList<>(entries.stream().limit(Math.max(0, count)).toList());
+    }
+
+    void clear() {
+        entries.clear();
+    }
+}

@@ -1,0 +1,255 @@
+package dev.vedette.store.family.acl;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.KeyPositions;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.session.ByteKey;
+import dev.vedette.wire.syntax.AclRule;
+import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.wire.syntax.Glob;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ACL selector: a set of allowed commands, keys and channels that are checked together. Each user has a root
+ * selector and may have more.
+ */
+final class Selector {
+
+    private static final int READ = 1;
+    private static final int WRITE = 2;
+    private static final ByteKey ANY = new ByteKey(new byte[] {'*'});
+
+    private final CommandSet commands;
+    private boolean allKeys;
+    private boolean allChannels;
+    /** Maps each key pattern to its permissions, a bit mask of {@link #READ} and {@link #WRITE}. */
+    private final Map<ByteKey, Integer> keys = new LinkedHashMap<>();
+
+    private final Set<ByteKey> channels = new LinkedHashSet<>();
+
+    /** Creates a selector that allows nothing, except all channels if {@code allChannels} is set. */
+    Selector(CommandCatalog catalog, boolean allChannels) {
+        this(new CommandSet(catalog));
+        this.allChannels = allChannels;
+    }
+
+    private Selector(CommandSet commands) {
+        this.commands = commands;
+    }
+
+    Selector copy() {
+        Selector copy = new Selector(commands.copy());
+        copy.allKeys = allKeys;
+        copy.allChannels = allChannels;
+        copy.keys.putAll(keys);
+        copy.channels.addAll(channels);
+        return copy;
+    }
+
+    // ------------------------------------------------------------------ rules
+
+    /** Applies one rule. Returns null on success, or an error and leaves the selector unchanged. */
+    @Nullable
+    RuleError apply(AclRule rule) {
+        if (rule instanceof AclRule.Flag flag) {
+            return applyFlag(flag);
+        }
+        if (rule instanceof AclRule.Keys keyRule) {
+            return addKeys(keyRule);
+        }
+        if (rule instanceof AclRule.Channels channelRule) {
+            return addChannels(channelRule);
+        }
+        return rule instanceof AclRule.Commands(String about, boolean allow)
+                ? commands.apply((allow ? "+" : "-") + about)
+                : RuleError.SYNTAX;
+    }
+
+    private @Nullable RuleError applyFlag(AclRule.Flag flag) {
+        switch (flag) {
+            case ALLKEYS -> resetKeys(true);
+            case RESETKEYS -> resetKeys(false);
+            case ALLCHANNELS -> resetChannels(true);
+            case RESETCHANNELS -> resetChannels(false);
+            case ALLCOMMANDS -> commands.addAll();
+            case NOCOMMANDS -> commands.removeAll();
+            default -> {
+                return RuleError.SYNTAX; // User-level flags are not valid in a selector.
+            }
+        }
+        return null;
+    }
+
+    void resetChannels(boolean all) {
+        allChannels = all;
+        channels.clear();
+    }
+
+    private void resetKeys(boolean all) {
+        allKeys = all;
+        keys.clear();
+    }
+
+    private @Nullable RuleError addKeys(AclRule.Keys rule) {
+        if (allKeys) {
+            return RuleError.KEYS_AFTER_ALL;
+        }
+        if (!rule.isWellFormed()) {
+            return RuleError.SYNTAX;
+        }
+        int kind = (rule.read() ? READ : 0) | (rule.write() ? WRITE : 0);
+        keys.merge(new ByteKey(ByteText.bytes(rule.pattern())), kind, (a, b) -> a | b);
+        return null;
+    }
+
+    private @Nullable RuleError addChannels(AclRule.Channels rule) {
+        if (allChannels) {
+            return RuleError.CHANNELS_AFTER_ALL;
+        }
+        if (!rule.isWellFormed()) {
+            return RuleError.SYNTAX;
+        }
+        channels.add(new ByteKey(ByteText.bytes(rule.pattern())));
+        return null;
+    }
+
+    // ------------------------------------------------------------------ permission checks
+
+    /** Returns true if all commands, keys and channels are allowed. */
+    boolean isUnrestricted() {
+        return allKeys && allChannels && commands.isEverything();
+    }
+
+    /** Returns the reason why the command is denied, or null if it is allowed. */
+    @Nullable
+    Denial check(Command command, Args args) {
+        if (!command.has(CommandFlag.NO_AUTH) && !commands.allows(command, args)) {
+            return Denial.COMMAND;
+        }
+        Denial denial = allKeys || !KeyPositions.has(command) ? null : checkKeys(command, args);
+        return denial != null || allChannels ? denial : checkChannels(command, args);
+    }
+
+    private @Nullable Denial checkKeys(Command command, Args args) {
+        List<KeyPositions.Key> found = KeyPositions.of(command, args);
+        if (found != null) {
+            for (KeyPositions.Key key : found) {
+                if (!allowsKey(args, key.arg(), kind(key.flags()))) {
+                    return new Denial(Denial.Reason.KEY, key.arg());
+                }
+            }
+        }
+        return null;
+    }
+
+    private static int kind(List<String> flags) {
+        int kind = flags.contains("access") ? READ : 0;
+        boolean changes = flags.contains("insert") || flags.contains("delete") || flags.contains("update");
+        return changes ? kind | WRITE : kind;
+    }
+
+    private boolean allowsKey(Args args, int arg, int kind) {
+        for (Map.Entry<ByteKey, Integer> pattern : keys.entrySet()) {
+            if ((pattern.getValue() & kind) == kind
+                    && Glob.matches(
+                            pattern.getKey().bytes(), args.array(arg), args.offset(arg), args.length(arg), false)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns true if all keys may be read. */
+    boolean readsAllKeys() {
+        return allKeys || (keys.getOrDefault(ANY, 0) & READ) != 0;
+    }
+
+    private @Nullable Denial checkChannels(Command command, Args args) {
+        Command.Channels which = command.channels();
+        if (which == Command.Channels.NONE) {
+            return null;
+        }
+        int end = which == Command.Channels.FIRST ? Math.min(2, args.count()) : args.count();
+        for (int arg = 1; arg < end; arg++) {
+            if (!matches(channels, args.bytes(arg), which == Command.Channels.ALL_PATTERNS)) {
+                return new Denial(Denial.Reason.CHANNEL, arg);
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Returns true if a channel matches an allowed pattern. A PSUBSCRIBE pattern must equal an allowed pattern exactly.
+     */
+    static boolean matches(Set<ByteKey> allowed, byte[] channel, boolean isPattern) {
+        if (isPattern) {
+            return allowed.contains(new ByteKey(channel));
+        }
+        return allowed.stream().anyMatch(pattern -> Glob.matches(pattern.bytes(), channel, false));
+    }
+
+    boolean allowsAllChannels() {
+        return allChannels;
+    }
+
+    Set<ByteKey> channels() {
+        return channels;
+    }
+
+    // ------------------------------------------------------------------ description
+
+    /** Returns the command rules. */
+    String describeCommands() {
+        return commands.describe();
+    }
+
+    /** Returns the key rules, separated by spaces. */
+    String describeKeys() {
+        if (allKeys) {
+            return "~*";
+        }
+        List<String> patterns = new ArrayList<>();
+        keys.forEach((pattern, kind) -> patterns.add(sign(kind) + text(pattern)));
+        return String.join(" ", patterns);
+    }
+
+    private static String sign(int kind) {
+        return switch (kind) {
+            case READ -> "%R~";
+            case WRITE -> "%W~";
+            default -> "~";
+        };
+    }
+
+    /** Returns the channel rules, separated by spaces. */
+    String describeChannels() {
+        if (allChannels) {
+            return "&*";
+        }
+        List<String> patterns = new ArrayList<>();
+        channels.forEach(pattern -> patterns.add("&" + text(pattern)));
+        return String.join(" ", patterns);
+    }
+
+    /** Returns rules that reproduce this selector from an empty one. */
+    String describe() {
+        List<String> rules = new ArrayList<>();
+        rules.add(describeKeys());
+        rules.add(allChannels ? "" : "resetchannels");
+        rules.add(describeChannels());
+        rules.add(describeCommands());
+        rules.removeIf(String::isEmpty);
+        return String.join(" ", rules);
+    }
+
+    private static String text(ByteKey pattern) {
+        return ByteText.of(pattern.bytes());
+    }
+}

@@ -1,0 +1,49 @@
+package dev.vedette.store.family.cluster;
+
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.ADMIN;
+import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
+import static dev.vedette.store.command.CommandFlag.NO_ASYNC_LOADING;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Help;
+import java.util.List;
+
+/** MODULE. Modules are not supported: the list is always empty and loading is rejected. */
+public final class ModuleCommands {
+
+    private static final String NOT_ALLOWED =
+            "ERR MODULE command not allowed. If the enable-module-command option is set"
+                    + " to \"local\", you can run it from a local connection, otherwise you need to set this option in the"
+                    + " configuration file, and then restart the server.";
+
+    public static final List<Command> FAMILY =
+            List.of(command("module", "Modules are not supported. See the subcommands.")
+                    .since("4.0.0")
+                    .group("server")
+                    .complexity("Depends on the subcommand.")
+                    .arity(-2)
+                    .sub(
+                            Help.of("module", "5.0.0", "LIST", "    List the loaded modules. The list is always empty.")
+                                    .group("server"),
+                            subcommand("list", "4.0.0", 2, "Lists the loaded modules; always empty.")
+                                    .complexity("O(N) for N modules.")
+                                    .flags(ADMIN, NOSCRIPT)
+                                    .tips("nondeterministic_output_order")
+                                    .runs(call -> call.out().array(0)),
+                            loading("load", "4.0.0", -3),
+                            loading("loadex", "7.0.0", -3),
+                            loading("unload", "4.0.0", 3)));
+
+    private ModuleCommands() {}
+
+    private static Command subcommand(String name, String since, int arity, String summary) {
+        return command(name, summary).since(since).group("server").arity(arity);
+    }
+
+    private static Command loading(String name, String since, int arity) {
+        return subcommand(name, since, arity, "Not supported: modules cannot be loaded.")
+                .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
+                .runs(call -> call.fail(NOT_ALLOWED));
+    }
+}

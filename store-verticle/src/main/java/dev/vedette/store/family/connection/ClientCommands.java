@@ -1,0 +1,402 @@
+package dev.vedette.store.family.connection;
+
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.ADMIN;
+import static dev.vedette.store.command.CommandFlag.LOADING;
+import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
+import static dev.vedette.store.command.CommandFlag.SENTINEL;
+import static dev.vedette.store.command.CommandFlag.STALE;
+
+import dev.vedette.store.command.AclCategory;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.ClientLine;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Errors;
+import dev.vedette.store.command.Help;
+import dev.vedette.store.command.Pauses;
+import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.session.Session;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** CLIENT and its subcommands. */
+public final class ClientCommands {
+
+    /** The text of CLIENT HELP. */
+    private static final class HelpText {
+        static final String[] LINES = {
+            "CACHING (YES|NO)",
+            "    Choose whether the next command's keys are tracked (OPTIN and OPTOUT modes).",
+            "GETNAME",
+            "    Show this client's name.",
+            "GETREDIR",
+            "    Show the ID of the client that receives this client's invalidation messages.",
+            "ID",
+            "    Show this client's ID.",
+            "INFO",
+            "    Describe this client.",
+            "KILL <ip:port>",
+            "    Close the connection from <ip:port>.",
+            "KILL <option> <value> [<option> <value> [...]]",
+            "    Close all connections that match every filter:",
+            "    * ADDR (<ip:port>|<unixsocket>:0)",
+            "      The client's address.",
+            "    * ID <id>",
+            "      The client's ID.",
+            "    * LADDR (<ip:port>|<unixsocket>:0)",
+            "      The server address that the client connected to.",
+            "    * TYPE (NORMAL|MASTER|REPLICA|PUBSUB)",
+            "      The client's type.",
+            "    * USER <username>",
+            "      The user that the client is authenticated as.",
+            "    * SKIPME (YES|NO)",
+            "      Exclude the calling connection (default: YES).",
+            "LIST [TYPE (NORMAL|MASTER|REPLICA|PUBSUB) | ID <id> [<id> ...]]",
+            "    Describe all clients, optionally filtered by type or ID.",
+            "NO-EVICT (ON|OFF)",
+            "    Exempt this client from client eviction (maxmemory-clients).",
+            "NO-TOUCH (ON|OFF)",
+            "    Keep this client's commands from updating LRU and LFU statistics.",
+            "PAUSE <timeout> [WRITE|ALL]",
+            "    Pause all commands, or only writes, for <timeout> milliseconds.",
+            "REPLY (ON|OFF|SKIP)",
+            "    Turn replies to this client on or off, or skip the next reply.",
+            "SETINFO (LIB-NAME|LIB-VER) <text>",
+            "    Record the name or version of this client's library.",
+            "SETNAME <name>",
+            "    Set this client's name.",
+            "TRACKING (ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> [...]]",
+            "         [OPTIN] [OPTOUT] [NOLOOP]",
+            "    Send this client invalidation messages for client-side caching.",
+            "TRACKINGINFO",
+            "    Show this client's tracking settings.",
+            "UNBLOCK <clientid> [TIMEOUT|ERROR]",
+            "    Unblock a blocked client, with a timeout reply or an error.",
+            "UNPAUSE",
+            "    End CLIENT PAUSE."
+        };
+    }
+
+    private final Users users;
+
+    /** Creates the commands. {@code users} resolves the USER filter of CLIENT KILL. */
+    public ClientCommands(Users users) {
+        this.users = users;
+    }
+
+    /** Returns the command declarations. */
+    public List<Command> family() {
+        return List.of(command("client", "Inspects and manages client connections. See the subcommands.")
+                .since("2.4.0")
+                .complexity("Depends on the subcommand.")
+                .group("connection")
+                .arity(-2)
+                .flags(SENTINEL)
+                .sub(
+                        subcommand("caching", "6.0.0", 3, "Chooses whether the next command's keys are tracked.")
+                                .runs(TrackingCommands::caching),
+                        subcommand("getname", "2.6.9", 2, "Returns the client's name.")
+                                .runs(ClientCommands::getName),
+                        subcommand(
+                                        "getredir",
+                                        "6.0.0",
+                                        2,
+                                        "Returns the ID of the client that receives this client's invalidation messages.")
+                                .runs(TrackingCommands::getRedirect),
+                        Help.of("client", "5.0.0", HelpText.LINES)
+                                .group("connection")
+                                .flags(SENTINEL)
+                                .acl(AclCategory.CONNECTION),
+                        subcommand("id", "5.0.0", 2, "Returns the client's ID.")
+                                .runs(call -> call.out().integer(call.session().id())),
+                        subcommand("info", "6.2.0", 2, "Describes the client.")
+                                .tips("nondeterministic_output")
+                                .runs(ClientCommands::info),
+                        admin("kill", "2.4.0", -3, "Closes the connections that match a filter.")
+                                .complexity("O(N) for N clients.")
+                                .runs(this::kill),
+                        admin("list", "2.4.0", -2, "Describes all clients, optionally filtered by type or ID.")
+                                .complexity("O(N) for N clients.")
+                                .tips("nondeterministic_output")
+                                .runs(ClientCommands::list),
+                        admin("no-evict", "7.0.0", 3, "Exempts the client from client eviction.")
+                                .runs(ClientCommands::noEvict),
+                        subcommand(
+                                        "no-touch",
+                                        "7.2.0",
+                                        3,
+                                        "Keeps the client's commands from updating LRU and LFU statistics.")
+                                .runs(ClientCommands::noTouch),
+                        admin("pause", "2.9.50", -3, "Pauses all commands, or only writes, for a given time.")
+                                .runs(ClientCommands::pause),
+                        subcommand("reply", "3.2.0", 3, "Turns replies to the client on or off.")
+                                .runs(ClientCommands::reply),
+                        subcommand("setinfo", "7.2.0", 4, "Records the name or version of the client's library.")
+                                .runs(ClientCommands::setInfo),
+                        subcommand("setname", "2.6.9", 3, "Sets the client's name.")
+                                .runs(call -> {
+                                    setName(call, 2);
+                                    if (!call.failed()) {
+                                        call.out().ok();
+                                    }
+                                }),
+                        subcommand(
+                                        "tracking",
+                                        "6.0.0",
+                                        -3,
+                                        "Turns invalidation messages for client-side caching on or off.")
+                                .complexity("O(N) for N prefixes.")
+                                .runs(TrackingCommands::tracking),
+                        subcommand("trackinginfo", "6.2.0", 2, "Returns the client's tracking settings.")
+                                .runs(TrackingCommands::info),
+                        admin("unblock", "5.0.0", -3, "Unblocks a blocked client.")
+                                .complexity("O(log(N)) for N clients.")
+                                .runs(ClientCommands::unblock),
+                        admin("unpause", "6.2.0", 2, "Ends CLIENT PAUSE.")
+                                .complexity("O(N) for N paused clients.")
+                                .runs(call -> {
+                                    call.server.pauses.end(Pauses.Purpose.CLIENT_COMMAND);
+                                    call.out().ok();
+                                })));
+    }
+
+    private static Command subcommand(String name, String since, int arity, String summary) {
+        return command(name, summary)
+                .since(since)
+                .complexity("O(1)")
+                .group("connection")
+                .arity(arity)
+                .flags(NOSCRIPT, LOADING, STALE, SENTINEL)
+                .acl(AclCategory.CONNECTION);
+    }
+
+    private static Command admin(String name, String since, int arity, String summary) {
+        return subcommand(name, since, arity, summary).flags(ADMIN);
+    }
+
+    // ------------------------------------------------------------------ names
+
+    private static void getName(Call call) {
+        if (call.session().name.isEmpty()) {
+            call.out().nil();
+        } else {
+            call.out().bulk(call.session().name);
+        }
+    }
+
+    /**
+     * Sets the client's name without replying. Replies with an error if the name has characters that would break CLIENT
+     * LIST.
+     */
+    static void setName(Call call, int arg) {
+        if (isPrintable(call.args(), arg)) {
+            call.session().name = call.args().text(arg);
+        } else {
+            call.fail("ERR Client names cannot contain spaces, newlines or special characters.");
+        }
+    }
+
+    private static boolean isPrintable(Args args, int arg) {
+        for (byte b : args.bytes(arg)) {
+            if (b < '!' || b > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void setInfo(Call call) {
+        boolean name = call.args().is(2, "lib-name");
+        if (!name && !call.args().is(2, "lib-ver")) {
+            call.fail("ERR Unrecognized option '" + call.args().text(2) + "'");
+        } else if (!isPrintable(call.args(), 3)) {
+            call.fail("ERR " + (name ? "lib-name" : "lib-ver")
+                    + " cannot contain spaces, newlines or special characters.");
+        } else {
+            if (name) {
+                call.session().libraryName = call.args().text(3);
+            } else {
+                call.session().libraryVersion = call.args().text(3);
+            }
+            call.out().ok();
+        }
+    }
+
+    // ------------------------------------------------------------------ INFO and LIST
+
+    private static void info(Call call) {
+        verbatim(call, ClientLine.of(call.session(), call) + "\n");
+    }
+
+    private static void verbatim(Call call, String text) {
+        call.out().verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void list(Call call) {
+        StringBuilder lines = new StringBuilder();
+        if (call.argc() == 2) {
+            call.server.clients.all().forEach(session -> describe(call, session, lines));
+        } else if (call.argc() == 4 && call.args().is(2, "type")) {
+            ClientFilter.Type type = ClientFilter.type(call, 3);
+            for (Session session : call.server.clients.all()) {
+                if (ClientFilter.Type.of(session) == type) {
+                    describe(call, session, lines);
+                }
+            }
+        } else if (call.argc() > 3 && call.args().is(2, "id")) {
+            for (int i = 3; i < call.argc() && !call.failed(); i++) {
+                Session session = call.server.clients.get(call.integerArg(i, "ERR Invalid client ID"));
+                if (session != null) {
+                    describe(call, session, lines);
+                }
+            }
+        } else {
+            call.fail(Errors.SYNTAX);
+        }
+        if (!call.failed()) {
+            verbatim(call, lines.toString());
+        }
+    }
+
+    private static void describe(Call call, Session session, StringBuilder lines) {
+        lines.append(ClientLine.of(session, call)).append('\n');
+    }
+
+    // ------------------------------------------------------------------ KILL, UNBLOCK and PAUSE
+
+    private void kill(Call call) {
+        boolean oldForm = call.argc() == 3;
+        ClientFilter filter = oldForm ? ClientFilter.ofAddress(call.args().text(2)) : ClientFilter.read(call, users, 2);
+        if (call.failed()) {
+            return;
+        }
+        int killed = 0;
+        boolean killsSelf = false;
+        for (Session session : new ArrayList<>(call.server.clients.all())) {
+            if (filter.matches(session, call.session())) {
+                killed++;
+                if (session == call.session()) {
+                    killsSelf = true;
+                } else {
+                    call.dispatcher().close(session);
+                }
+            }
+        }
+        if (!oldForm) {
+            call.out().integer(killed);
+        } else if (killed == 0) {
+            call.fail("ERR No such client");
+        } else {
+            call.out().ok();
+        }
+        if (killsSelf) {
+            call.dispatcher().closeAfterReply(call.session());
+        }
+    }
+
+    private static void unblock(Call call) {
+        boolean error = false;
+        if (call.argc() > 4) {
+            call.fail("ERR unknown subcommand or wrong number of arguments for '"
+                    + call.args().text(1) + "'. Try CLIENT HELP.");
+            return;
+        }
+        if (call.argc() == 4) {
+            error = call.args().is(3, "error");
+            if (!error && !call.args().is(3, "timeout")) {
+                call.fail("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
+                return;
+            }
+        }
+        long id = call.integerArg(2);
+        if (call.failed()) {
+            return;
+        }
+        Session session = call.server.clients.get(id);
+        Session.Wait wait = session == null ? null : session.waiting;
+        if (session == null || wait == null) {
+            call.out().integer(0);
+            return;
+        }
+        if (error) {
+            call.dispatcher().endWait(session, "UNBLOCKED client unblocked via CLIENT UNBLOCK");
+        } else {
+            wait.timedOut(session);
+            call.dispatcher().endWait(session);
+        }
+        call.out().integer(1);
+    }
+
+    private static void pause(Call call) {
+        if (call.argc() > 4) {
+            call.fail("ERR unknown subcommand or wrong number of arguments for '"
+                    + call.args().text(1) + "'. Try CLIENT HELP.");
+            return;
+        }
+        boolean all = true;
+        if (call.argc() == 4) {
+            all = call.args().is(3, "all");
+            if (!all && !call.args().is(3, "write")) {
+                call.fail("ERR CLIENT PAUSE mode must be WRITE or ALL");
+                return;
+            }
+        }
+        long millis = call.integerArg(2, "ERR timeout is not an integer or out of range");
+        if (call.failed()) {
+            return;
+        }
+        if (millis < 0) {
+            call.fail("ERR timeout is negative");
+        } else if (millis > Long.MAX_VALUE - call.nowMillis()) {
+            call.fail("ERR timeout is out of range");
+        } else {
+            long until = millis == 0 ? 0 : call.nowMillis() + millis;
+            call.server.pauses.begin(Pauses.Purpose.CLIENT_COMMAND, until, all);
+            call.out().ok();
+        }
+    }
+
+    // ------------------------------------------------------------------ per-client flags
+
+    private static void reply(Call call) {
+        Session session = call.session();
+        if (call.args().is(2, "on")) {
+            session.replyOff = false;
+            session.replies().setMuted(false);
+            call.out().ok();
+        } else if (call.args().is(2, "off")) {
+            session.replyOff = true;
+            session.replies().setMuted(true);
+        } else if (call.args().is(2, "skip")) {
+            session.skipNextReply = !session.replyOff;
+        } else {
+            call.fail(Errors.SYNTAX);
+        }
+    }
+
+    private static void noEvict(Call call) {
+        boolean on = onOrOff(call);
+        if (!call.failed()) {
+            call.session().noEvict = on;
+            call.out().ok();
+        }
+    }
+
+    private static void noTouch(Call call) {
+        boolean on = onOrOff(call);
+        if (!call.failed()) {
+            call.session().noTouch = on;
+            call.out().ok();
+        }
+    }
+
+    private static boolean onOrOff(Call call) {
+        boolean on = call.args().is(2, "on");
+        if (!on && !call.args().is(2, "off")) {
+            call.fail(Errors.SYNTAX);
+        }
+        return on;
+    }
+}

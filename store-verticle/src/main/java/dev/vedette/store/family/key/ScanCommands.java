@@ -1,0 +1,150 @@
+package dev.vedette.store.family.key;
+
+import static dev.vedette.store.command.AclCategory.DANGEROUS;
+import static dev.vedette.store.command.AclCategory.KEYSPACE;
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.READONLY;
+import static dev.vedette.store.command.CommandFlag.TOUCHES_ARBITRARY_KEYS;
+
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.session.Replies;
+import dev.vedette.wire.syntax.Glob;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Commands that iterate over or sample the keyspace: SCAN, KEYS and RANDOMKEY. */
+public final class ScanCommands {
+
+    /** Maximum attempts to find an unexpired key on a replica, which cannot delete expired keys. */
+    private static final int TRIES_MAX = 100;
+
+    public static final List<Command> FAMILY = List.of(
+            command("scan", "Iterates over the database's keys with a cursor.")
+                    .since("2.8.0")
+                    .complexity("O(1) per call, O(N) for a full iteration over N keys.")
+                    .arity(-2)
+                    .flags(READONLY, TOUCHES_ARBITRARY_KEYS)
+                    .acl(KEYSPACE)
+                    .tips("nondeterministic_output", "request_policy:special")
+                    .runs(ScanCommands::scan),
+            command("keys", "Lists all keys that match a pattern in one reply.")
+                    .complexity("O(N) for N keys in the database.")
+                    .arity(2)
+                    .flags(READONLY)
+                    .acl(KEYSPACE, DANGEROUS)
+                    .tips("request_policy:all_shards", "nondeterministic_output_order")
+                    .runs(ScanCommands::keys),
+            command("randomkey", "Returns a random key.")
+                    .arity(1)
+                    .flags(READONLY, TOUCHES_ARBITRARY_KEYS)
+                    .acl(KEYSPACE)
+                    .tips("request_policy:all_shards", "nondeterministic_output")
+                    .runs(ScanCommands::randomkey));
+
+    private ScanCommands() {}
+
+    private static void scan(Call call) {
+        long cursor = ScanOptions.cursorArg(call, 1);
+        if (call.failed()) {
+            return;
+        }
+        ScanOptions options = ScanOptions.parse(call, 2, true);
+        if (options == null) {
+            return;
+        }
+        Step step = new Step(call, options);
+        int mark = ScanOptions.open(call);
+        long next = call.db().scan(cursor, options.count(), step::visit);
+        ScanOptions.close(call, mark, next, step.written);
+        for (byte[] key : step.expired) {
+            call.db().peek(key, 0, key.length);
+        }
+    }
+
+    private static boolean isExpired(Object entry, long nowMillis) {
+        long at = Entries.expireAt(entry);
+        return at >= 0 && at <= nowMillis;
+    }
+
+    private static void writeKey(Replies out, Object entry) {
+        out.bulk(Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry));
+    }
+
+    /**
+     * Writes the keys of one SCAN call. Expired keys are collected for later deletion, because the table must not
+     * change during the scan.
+     */
+    private static final class Step {
+        private final Call call;
+        private final ScanOptions options;
+        private final List<byte[]> expired = new ArrayList<>();
+        private int written;
+
+        Step(Call call, ScanOptions options) {
+            this.call = call;
+            this.options = options;
+        }
+
+        void visit(Object entry) {
+            if (!options.matches(Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry))) {
+                return;
+            }
+            if (isExpired(entry, call.nowMillis())) {
+                expired.add(Entries.key(entry));
+                return;
+            }
+            String type = options.type();
+            if (type == null || Entries.type(entry).word().equalsIgnoreCase(type)) {
+                writeKey(call.out(), entry);
+                written++;
+            }
+        }
+    }
+
+    private static void keys(Call call) {
+        byte[] glob = call.bytes(1);
+        boolean all = glob.length == 1 && glob[0] == '*';
+        Replies out = call.out();
+        long now = call.nowMillis();
+        int mark = out.open();
+        int[] written = {0};
+        call.db().forEach(entry -> {
+            boolean matches = all
+                    || Glob.matches(
+                            glob, Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry), false);
+            if (matches && !isExpired(entry, now)) {
+                writeKey(out, entry);
+                written[0]++;
+            }
+        });
+        out.closeArray(mark, written[0]);
+    }
+
+    private static void randomkey(Call call) {
+        Object entry = random(call);
+        if (entry == null) {
+            call.out().nil();
+        } else {
+            writeKey(call.out(), entry);
+        }
+    }
+
+    private static @Nullable Object random(Call call) {
+        Database database = call.db();
+        for (int tries = 1; ; tries++) {
+            Object entry = database.random();
+            if (entry == null || !isExpired(entry, call.nowMillis())) {
+                return entry;
+            }
+            if (database.ttlCount() == database.size() && call.server.replication.isReplica() && tries == TRIES_MAX) {
+                return entry;
+            }
+            byte[] key = Entries.key(entry);
+            database.peek(key, 0, key.length);
+        }
+    }
+}

@@ -1,0 +1,240 @@
+package dev.vedette.store.family.key;
+
+import dev.vedette.store.collation.Collation;
+import dev.vedette.store.collation.ServerCollation;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.value.ListValue;
+import dev.vedette.store.keyspace.value.SetValue;
+import dev.vedette.store.keyspace.value.SortedSetValue;
+import dev.vedette.store.session.Doubles;
+import dev.vedette.store.session.Replies;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One execution of SORT: its options, elements and result. */
+final class Sorting {
+
+    /** A slice that holds an element, with the element's sort key. */
+    private static final class Element {
+        final byte[] array;
+        final int offset;
+        final int length;
+        double score;
+        byte @Nullable [] weight;
+        /** The weight's index in {@link Collation.Texts}. */
+        int number;
+
+        Element(byte[] array, int offset, int length) {
+            this.array = array;
+            this.offset = offset;
+            this.length = length;
+        }
+    }
+
+    /** Receives the results in order. The array is null if a GET pattern found no value. */
+    private interface Sink {
+        void accept(byte @Nullable [] array, int offset, int length);
+    }
+
+    boolean descending;
+    boolean alphabetical;
+    /** True if BY has no {@code *}, which skips sorting and keeps the collection's own order. */
+    boolean unsorted;
+
+    long limitStart;
+    long limitCount = -1;
+    int storeArg;
+    final List<SortPattern> gets = new ArrayList<>();
+
+    private final Call call;
+    private final ServerCollation collation;
+    private @Nullable SortPattern by;
+    private List<Element> elements = new ArrayList<>();
+
+    Sorting(Call call, ServerCollation collation) {
+        this.call = call;
+        this.collation = collation;
+    }
+
+    /** Sets the BY pattern. */
+    void by(byte[] pattern) {
+        by = new SortPattern(pattern);
+        unsorted = by.isConstant();
+    }
+
+    /** Sorts a list, set or sorted set; null is treated as empty. Returns false if a sort key is not a number. */
+    boolean run(@Nullable Value value) {
+        if (unsorted && value instanceof SetValue && (storeArg != 0 || call.inScript())) {
+            // A set has no defined order. Sort it anyway, so that stored results and scripts are deterministic.
+            unsorted = false;
+            alphabetical = true;
+            by = null;
+        }
+        int size = value == null ? 0 : (int) value.size();
+        int start = Math.clamp(limitStart, 0, size);
+        int end = limitCount < 0 ? size : (int) Math.min(size, start + Math.min(limitCount, size));
+        if (value == null || start == end && unsorted) {
+            return true;
+        }
+        if (unsorted) {
+            collect(value, start, end - start);
+            return true;
+        }
+        collect(value, 0, size);
+        if (!computeSortKeys()) {
+            return false;
+        }
+        // STORE uses byte order, so that replicas with another locale store the same result.
+        Collation words = alphabetical && storeArg == 0 ? collation.current() : null;
+        if (words == null) {
+            sort(alphabetical ? Sorting::compareWeights : Sorting::compareScores);
+        } else {
+            sort(words);
+        }
+        elements = elements.subList(start, end);
+        return true;
+    }
+
+    private void sort(Comparator<Element> order) {
+        elements.sort(descending ? order.reversed() : order);
+    }
+
+    private void sort(Collation words) {
+        try (Collation.Texts texts = words.texts()) {
+            int number = 0;
+            for (Element element : elements) {
+                if (element.weight != null) {
+                    texts.add(element.weight);
+                    element.number = number++;
+                }
+            }
+            sort((a, b) ->
+                    a.weight == null || b.weight == null ? compareWeights(a, b) : texts.compare(a.number, b.number));
+        }
+    }
+
+    /** Collects {@code count} elements in the collection's own order, starting at index {@code from}. */
+    private void collect(Value value, int from, int count) {
+        boolean down = unsorted && descending;
+        int first = down ? (int) value.size() - 1 - from : from;
+        switch (value) {
+            case ListValue list -> {
+                ListValue.Cursor cursor = down ? list.backward(first) : list.forward(first);
+                while (elements.size() < count && cursor.next()) {
+                    elements.add(new Element(cursor.array(), cursor.offset(), cursor.length()));
+                }
+            }
+            case SetValue set -> {
+                SetValue.Members members = set.members();
+                for (int passed = 0; passed < from; passed++) {
+                    members.next();
+                }
+                while (elements.size() < count && members.next()) {
+                    elements.add(new Element(Arrays.copyOf(members.array(), members.length()), 0, members.length()));
+                }
+            }
+            case SortedSetValue sorted -> {
+                SortedSetValue.Ranked ranked = sorted.ranked(first, down);
+                while (elements.size() < count && ranked.next()) {
+                    elements.add(new Element(ranked.array(), ranked.offset(), ranked.length()));
+                }
+            }
+            default -> throw new IllegalArgumentException("cannot sort a value of type: " + value.type());
+        }
+    }
+
+    /** Computes each element's sort key. Returns false if one should be a number and is not. */
+    private boolean computeSortKeys() {
+        for (Element element : elements) {
+            SortPattern pattern = by;
+            byte[] weight = pattern == null
+                    ? Arrays.copyOfRange(element.array, element.offset, element.offset + element.length)
+                    : pattern.value(call, element.array, element.offset, element.length);
+            if (alphabetical) {
+                element.weight = weight;
+            } else if (weight != null) {
+                element.score = score(weight);
+                if (Double.isNaN(element.score)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Parses a weight like C's strtod: leading whitespace is skipped and an empty string is 0. Returns NaN if it is
+     * invalid.
+     */
+    private static double score(byte[] weight) {
+        int from = 0;
+        while (from < weight.length && (weight[from] == ' ' || weight[from] >= '\t' && weight[from] <= '\r')) {
+            from++;
+        }
+        int end = from;
+        while (end < weight.length && weight[end] != 0) {
+            end++;
+        }
+        if (end == 0) {
+            return 0;
+        }
+        double score = Doubles.parse(weight, from, end - from);
+        boolean outOfRange = Double.isInfinite(score) && !Character.isLetter(weight[end - 1]);
+        return outOfRange ? Double.NaN : score;
+    }
+
+    private static int compareScores(Element a, Element b) {
+        int order = a.score < b.score ? -1 : a.score > b.score ? 1 : 0;
+        return order != 0
+                ? order
+                : Arrays.compareUnsigned(
+                        a.array, a.offset, a.offset + a.length, b.array, b.offset, b.offset + b.length);
+    }
+
+    private static int compareWeights(Element a, Element b) {
+        byte[] first = a.weight;
+        byte[] second = b.weight;
+        if (first == null || second == null) {
+            return first == second ? 0 : first == null ? -1 : 1;
+        }
+        return Arrays.compareUnsigned(first, second);
+    }
+
+    // ------------------------------------------------------------------ result
+
+    /** Replies with the elements, or with the values of the GET patterns for each element. */
+    void reply(Replies out) {
+        out.array((long) elements.size() * Math.max(1, gets.size()));
+        forEach((array, offset, length) -> {
+            if (array == null) {
+                out.nil();
+            } else {
+                out.bulk(array, offset, length);
+            }
+        });
+    }
+
+    /** Returns the result as a list for STORE. Missing values become empty strings. */
+    ListValue toList(int listMaxListpackSize) {
+        ListValue list = new ListValue(listMaxListpackSize);
+        byte[] nothing = new byte[0];
+        forEach((array, offset, length) -> list.pushLast(array == null ? nothing : array, offset, length));
+        return list;
+    }
+
+    private void forEach(Sink sink) {
+        for (Element element : elements) {
+            if (gets.isEmpty()) {
+                sink.accept(element.array, element.offset, element.length);
+            }
+            for (SortPattern pattern : gets) {
+                byte[] value = pattern.value(call, element.array, element.offset, element.length);
+                sink.accept(value, 0, value == null ? 0 : value.length);
+            }
+        }
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * List commands, blocking and non-blocking.
+ *
+ * <p>Input: a {@link dev.vedette.store.command.Call}. Output: one reply, and the changes reported to the call. Runs on
+ * the store verticle's event loop.
+ */
+@NullMarked
+package dev.vedette.store.family.list;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,153 @@
+package dev.vedette.store.family.persistence;
+
+import static dev.vedette.store.command.AclCategory.DANGEROUS;
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.ADMIN;
+import static dev.vedette.store.command.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.store.command.CommandFlag.FAST;
+import static dev.vedette.store.command.CommandFlag.LOADING;
+import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
+import static dev.vedette.store.command.CommandFlag.NO_ASYNC_LOADING;
+import static dev.vedette.store.command.CommandFlag.NO_MULTI;
+import static dev.vedette.store.command.CommandFlag.SENTINEL;
+import static dev.vedette.store.command.CommandFlag.STALE;
+
+import dev.vedette.store.appendonly.AppendOnlyFile;
+import dev.vedette.store.command.AclCategory;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Errors;
+import dev.vedette.store.command.Scripts;
+import dev.vedette.store.snapshot.Saving;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** SAVE, BGSAVE, LASTSAVE, BGREWRITEAOF, SHUTDOWN. */
+public final class PersistenceCommands {
+
+    private static final String GROUP = "server";
+
+    private final Saving saving;
+    private final AppendOnlyFile appendOnly;
+    private final Shutdown shutdown;
+    private final Scripts scripts;
+
+    public PersistenceCommands(Saving saving, AppendOnlyFile appendOnly, Shutdown shutdown, Scripts scripts) {
+        this.saving = saving;
+        this.appendOnly = appendOnly;
+        this.shutdown = shutdown;
+        this.scripts = scripts;
+    }
+
+    /** Returns the command declarations. */
+    public List<Command> family() {
+        return List.of(
+                command("save", "Writes the RDB file, blocking all clients until it is done.")
+                        .since("1.0.0")
+                        .complexity("O(N) for N keys in all databases.")
+                        .group(GROUP)
+                        .arity(1)
+                        .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
+                        .runs(this::save),
+                command("bgsave", "Writes the RDB file in the background.")
+                        .since("1.0.0")
+                        .group(GROUP)
+                        .arity(-1)
+                        .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
+                        .runs(this::bgsave),
+                command("lastsave", "Returns the Unix time, in seconds, of the last successful RDB save.")
+                        .since("1.0.0")
+                        .group(GROUP)
+                        .arity(1)
+                        .flags(LOADING, STALE, FAST)
+                        .acl(AclCategory.ADMIN, DANGEROUS)
+                        .tips("nondeterministic_output")
+                        .runs(call -> call.out().integer(call.server.persistence.lastSaveMillis / 1000)),
+                command("bgrewriteaof", "Rewrites the AOF in the background.")
+                        .since("1.0.0")
+                        .group(GROUP)
+                        .arity(1)
+                        .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
+                        .runs(this::rewriteFile),
+                command("shutdown", "Saves the data if required and stops the server.")
+                        .since("1.0.0")
+                        .complexity("O(N) for N keys if it saves, O(1) if not.")
+                        .group(GROUP)
+                        .arity(-1)
+                        .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, SENTINEL, ALLOW_BUSY)
+                        .runs(this::shutdown));
+    }
+
+    private void save(Call call) {
+        if (saving.isRunning()) {
+            call.fail("ERR Background save already in progress");
+        } else if (saving.save()) {
+            call.out().ok();
+        } else {
+            call.fail("ERR");
+        }
+    }
+
+    private void bgsave(Call call) {
+        if (call.argc() > 2 || call.argc() == 2 && !call.args().is(1, "schedule")) {
+            call.fail(Errors.SYNTAX);
+            return;
+        }
+        if (saving.isRunning()) {
+            call.fail("ERR Background save already in progress");
+        } else if (call.inTransaction()) {
+            saving.schedule();
+            call.out().simple("Background saving scheduled");
+        } else {
+            saving.saveInBackground();
+            call.out().simple("Background saving started");
+        }
+    }
+
+    private void rewriteFile(Call call) {
+        switch (appendOnly.rewrite()) {
+            case STARTED -> call.out().simple("Background append only file rewriting started");
+            case SCHEDULED -> call.out().simple("Background append only file rewriting scheduled");
+            case ALREADY -> call.fail("ERR Background append only file rewriting already in progress");
+        }
+    }
+
+    private void shutdown(Call call) {
+        Set<Shutdown.Option> options = EnumSet.noneOf(Shutdown.Option.class);
+        boolean abort = false;
+        for (int i = 1; i < call.argc(); i++) {
+            Shutdown.Option option = option(call, i);
+            if (option != null) {
+                options.add(option);
+            } else if (call.args().is(i, "abort")) {
+                abort = true;
+            } else {
+                call.fail(Errors.SYNTAX);
+                return;
+            }
+        }
+        boolean conflicting = options.contains(Shutdown.Option.SAVE) && options.contains(Shutdown.Option.NOSAVE);
+        if (conflicting || abort && !options.isEmpty()) {
+            call.fail(Errors.SYNTAX);
+        } else if (scripts.isBusy() && !options.contains(Shutdown.Option.NOSAVE)) {
+            call.fail(scripts.busyError());
+        } else if (!abort) {
+            shutdown.ask(call, options);
+        } else if (shutdown.abort()) {
+            call.out().ok();
+        } else {
+            call.fail("ERR No shutdown in progress.");
+        }
+    }
+
+    private static Shutdown.@Nullable Option option(Call call, int arg) {
+        for (Shutdown.Option option : Shutdown.Option.values()) {
+            if (call.args().is(arg, option.word())) {
+                return option;
+            }
+        }
+        return null;
+    }
+}

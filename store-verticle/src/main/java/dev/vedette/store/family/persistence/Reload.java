@@ -1,0 +1,126 @@
+package dev.vedette.store.family.persistence;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Errors;
+import dev.vedette.store.command.Pauses;
+import dev.vedette.store.command.PendingReply;
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.snapshot.DumpLoader;
+import dev.vedette.store.snapshot.DumpLoader.Outcome;
+import dev.vedette.store.snapshot.DumpLoader.Purpose;
+import dev.vedette.store.snapshot.LoadedDump;
+import dev.vedette.store.snapshot.Saving;
+
+/**
+ * DEBUG RELOAD: saves an RDB file and loads it again, so that tests can check that it holds all the data. Meanwhile the
+ * caller blocks, other clients get LOADING, and writes from a master wait. If loading fails, the existing data is kept.
+ */
+public final class Reload {
+
+    private static final String FAILED = "ERR Error trying to load the RDB dump";
+
+    private final Saving saving;
+    private final DumpLoader loader;
+    private final Scripting scripting;
+
+    public Reload(Saving saving, DumpLoader loader, Scripting scripting) {
+        this.saving = saving;
+        this.loader = loader;
+        this.scripting = scripting;
+    }
+
+    public void run(Call call) {
+        boolean merge = false;
+        boolean flush = true;
+        boolean save = true;
+        for (int i = 2; i < call.argc(); i++) {
+            if (call.args().is(i, "merge")) {
+                merge = true;
+            } else if (call.args().is(i, "noflush")) {
+                flush = false;
+            } else if (call.args().is(i, "nosave")) {
+                save = false;
+            } else {
+                call.fail("ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
+                return;
+            }
+        }
+        if (!call.mayBlock()) {
+            call.fail("ERR DEBUG RELOAD is not possible within a transaction");
+        } else if (call.server.persistence.isLoading()) {
+            call.fail(Errors.LOADING);
+        } else if (save && !saving.save()) {
+            call.fail("ERR");
+        } else {
+            load(call, flush, merge);
+        }
+    }
+
+    private void load(Call call, boolean flush, boolean merge) {
+        ServerState server = call.server;
+        PendingReply reply = new PendingReply(call);
+        String history = server.replication.replid();
+        server.pauses.begin(Pauses.Purpose.RELOAD, Long.MAX_VALUE, false);
+        loader.file(
+                server.config.getPath("dbfilename"),
+                server.replication.isReplica() ? Purpose.RELOAD_AS_REPLICA : Purpose.RELOAD_AS_MASTER,
+                outcome -> {
+                    boolean done = outcome instanceof Outcome.Loaded(LoadedDump dump)
+                            && install(server, dump, history, flush, merge);
+                    server.pauses.end(Pauses.Purpose.RELOAD);
+                    if (done) {
+                        server.log.log(WARNING, "DB reloaded by DEBUG RELOAD");
+                    }
+                    reply.complete(done ? null : FAILED);
+                });
+    }
+
+    /**
+     * Replaces the dataset with the dump, or merges the two. Returns false on a conflict, or if the replication ID
+     * changed during the load.
+     */
+    private boolean install(ServerState server, LoadedDump dump, String history, boolean flush, boolean merge) {
+        boolean replidChanged = !server.replication.replid().equals(history);
+        if (flush && !replidChanged) {
+            loader.adopt(dump, server.keyspace);
+            return true;
+        }
+        if (replidChanged
+                || !merge && overlaps(server.keyspace, dump.keyspace())
+                || !scripting.addLibraries(dump.functions(), merge)) {
+            dump.keyspace().release();
+            return false;
+        }
+        for (int i = 0; i < server.keyspace.databaseCount(); i++) {
+            Database into = server.keyspace.database(i);
+            dump.keyspace()
+                    .database(i)
+                    .forEach(entry -> into.putEntry(
+                            Entries.keyArray(entry),
+                            Entries.keyOffset(entry),
+                            Entries.keyLength(entry),
+                            entry,
+                            Entries.expireAt(entry)));
+        }
+        dump.keyspace().release();
+        return true;
+    }
+
+    private static boolean overlaps(Keyspace there, Keyspace loaded) {
+        boolean[] found = new boolean[1];
+        for (int i = 0; i < there.databaseCount(); i++) {
+            Database database = there.database(i);
+            loaded.database(i)
+                    .forEach(entry -> found[0] |= database.peekRaw(
+                                    Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry))
+                            != null);
+        }
+        return found[0];
+    }
+}

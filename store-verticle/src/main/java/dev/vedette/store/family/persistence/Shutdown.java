@@ -1,0 +1,251 @@
+package dev.vedette.store.family.persistence;
+
+import static java.lang.System.Logger.Level.INFO;
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.vedette.store.appendonly.AppendOnlyFile;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.Pauses;
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.session.EndlessWait;
+import dev.vedette.store.session.Session;
+import dev.vedette.store.snapshot.Saving;
+import dev.vedette.wire.bus.ToStore.ReplicaProgress;
+import dev.vedette.wire.bus.ToStore.ReplicaStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Graceful shutdown: waits for replicas, saves, then signals the process to exit.
+ *
+ * <pre>
+ *   running --begin--> waiting for replicas (writes are paused) --all caught up, or shutdown-timeout--> saving -->
+ * ended
+ *      ^                     |                                                                             |
+ *      +-------abort---------+-----------------------------a save failed-----------------------------------+
+ * </pre>
+ *
+ * <p>Runs on the event loop.
+ */
+public final class Shutdown {
+
+    /** The options of SHUTDOWN. */
+    public enum Option {
+        /** Save even without save points. */
+        SAVE,
+        /** Do not save even with save points. */
+        NOSAVE,
+        /** Do not wait for replicas. */
+        NOW,
+        /** Exit even if a save fails. */
+        FORCE;
+
+        /** Returns the option's name in lower case. */
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private static final long CHECK_MILLIS = 100;
+    private static final String FAILED = "ERR Errors trying to SHUTDOWN. Check logs.";
+
+    private final ServerState server;
+    private final Dispatcher dispatcher;
+    private final Saving saving;
+    private final AppendOnlyFile appendOnly;
+    private final ShutdownPort port;
+    private Set<Option> options = Set.of();
+    /** Deadline for replicas to catch up, as Unix time in milliseconds; 0 if no shutdown is waiting. */
+    private long deadlineMillis;
+
+    private boolean completed;
+    /** True while DEBUG PAUSE-CRON defers shutdown signals. */
+    private boolean paused;
+
+    private @Nullable Set<Option> postponed;
+
+    /**
+     * Creates an idle instance.
+     *
+     * @param saving writes the final RDB file
+     * @param appendOnly is fsynced before the exit
+     * @param port is notified when a shutdown completes or is cancelled
+     */
+    public Shutdown(
+            ServerState server, Dispatcher dispatcher, Saving saving, AppendOnlyFile appendOnly, ShutdownPort port) {
+        this.server = server;
+        this.dispatcher = dispatcher;
+        this.saving = saving;
+        this.appendOnly = appendOnly;
+        this.port = port;
+    }
+
+    private void log(System.Logger.Level level, String text) {
+        server.log.log(level, text);
+    }
+
+    /** Handles SHUTDOWN. The client blocks and gets a reply only if the shutdown fails or is aborted. */
+    void ask(Call call, Set<Option> wanted) {
+        start(wanted);
+        if (isStarted()) {
+            call.waitFor(new Waiting());
+        } else {
+            call.fail(FAILED);
+        }
+    }
+
+    private static final class Waiting extends EndlessWait {}
+
+    /** Starts a shutdown for a signal. Does nothing if one is in progress. */
+    public void begin(Set<Option> wanted) {
+        if (paused) {
+            postponed = wanted;
+        } else {
+            start(wanted);
+        }
+    }
+
+    /** Handles DEBUG PAUSE-CRON: while paused, a shutdown signal is deferred until the pause ends. */
+    public void pauseSignals(Call call) {
+        paused = !call.args().is(2, "0");
+        Set<Option> wanted = postponed;
+        call.out().ok();
+        if (!paused && wanted != null) {
+            postponed = null;
+            start(wanted);
+        }
+    }
+
+    private void start(Set<Option> wanted) {
+        if (isStarted()) {
+            return;
+        }
+        options = wanted;
+        log(WARNING, "User requested shutdown...");
+        long timeoutMillis = server.config.getLong("shutdown-timeout") * 1000;
+        if (wanted.contains(Option.NOW)
+                || timeoutMillis == 0
+                || laggingReplicas().isEmpty()) {
+            finish();
+            return;
+        }
+        deadlineMillis = server.nowMillis() + timeoutMillis;
+        if (!server.pauses.isActive()) {
+            server.ackRequests.ask();
+        }
+        server.pauses.begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, false);
+        log(INFO, "Waiting for replicas before shutting down.");
+        server.clock.after(CHECK_MILLIS, this::check);
+    }
+
+    /** Returns true if a shutdown is in progress or has completed. */
+    public boolean isStarted() {
+        return deadlineMillis != 0 || completed;
+    }
+
+    /** Returns the remaining time to wait for replicas, or -1 if no shutdown is waiting. Shown in INFO server. */
+    public long millisecondsLeft() {
+        return deadlineMillis == 0 ? -1 : Math.max(0, deadlineMillis - server.nowMillis());
+    }
+
+    private void check() {
+        if (deadlineMillis == 0 || completed) {
+            return;
+        }
+        if (server.tick() >= deadlineMillis || laggingReplicas().isEmpty()) {
+            finish();
+        } else {
+            server.clock.after(CHECK_MILLIS, this::check);
+        }
+    }
+
+    private List<ReplicaProgress> laggingReplicas() {
+        List<ReplicaProgress> lagging = new ArrayList<>();
+        for (ReplicaProgress replica : server.replication.replicas().values()) {
+            if (replica.ackOffset() != server.changes.offset()) {
+                lagging.add(replica);
+            }
+        }
+        return lagging;
+    }
+
+    /** Handles SHUTDOWN ABORT. Returns false if no shutdown was in progress or deferred. */
+    boolean abort() {
+        if (!isStarted() && postponed == null) {
+            return false;
+        }
+        postponed = null;
+        cancel();
+        log(INFO, "Shutdown manually aborted.");
+        return true;
+    }
+
+    private void finish() {
+        logReplicaLag();
+        if (!saveIfRequired()
+                || !appendOnly.finish() && !options.contains(Option.FORCE) && !options.contains(Option.NOSAVE)) {
+            log(WARNING, "Errors trying to shut down the server. Check the logs for more information.");
+            cancel();
+            return;
+        }
+        completed = true;
+        port.end();
+    }
+
+    private void logReplicaLag() {
+        int all = server.replication.replicas().size();
+        List<ReplicaProgress> lagging = laggingReplicas();
+        for (ReplicaProgress replica : lagging) {
+            long lagSeconds = replica.status() == ReplicaStatus.ONLINE
+                    ? server.nowMillis() / 1000 - replica.ackMillis() / 1000
+                    : 0;
+            log(
+                    WARNING,
+                    "Lagging replica " + replica.host() + ":" + replica.port() + " reported offset "
+                            + (server.changes.offset() - replica.ackOffset()) + " behind master, lag=" + lagSeconds
+                            + ", state=" + replica.status().name().toLowerCase(Locale.ROOT) + ".");
+        }
+        if (all > 0) {
+            log(INFO, all - lagging.size() + " of " + all + " replicas are in sync when shutting down.");
+        }
+    }
+
+    /** Writes the final RDB file if one is required. Returns true if the server may exit. */
+    private boolean saveIfRequired() {
+        if (server.persistence.isSnapshotInProgress()) {
+            log(WARNING, "Cancelling the RDB snapshot in progress for the shutdown.");
+            saving.cancel();
+        }
+        boolean wanted = options.contains(Option.SAVE) || server.persistence.hasSavePoints;
+        // Never save while loading: partial or outdated data must not overwrite a complete file or one received from
+        // the master.
+        if (!wanted || options.contains(Option.NOSAVE) || server.persistence.isLoading()) {
+            saving.finishReceived();
+            return true;
+        }
+        log(INFO, "Saving the final RDB snapshot before exiting.");
+        if (saving.save()) {
+            return true;
+        }
+        boolean anyway = options.contains(Option.FORCE);
+        log(WARNING, "Error trying to save the DB" + (anyway ? ". Exit anyway." : ", can't exit."));
+        return anyway;
+    }
+
+    private void cancel() {
+        deadlineMillis = 0;
+        options = Set.of();
+        server.pauses.end(Pauses.Purpose.SHUTDOWN);
+        port.cancelled();
+        for (Session session : new ArrayList<>(server.clients.all())) {
+            if (session.waiting instanceof Waiting) {
+                session.replies().error(FAILED);
+                dispatcher.endWait(session);
+            }
+        }
+    }
+}

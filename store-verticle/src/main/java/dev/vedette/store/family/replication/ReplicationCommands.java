@@ -1,0 +1,544 @@
+package dev.vedette.store.family.replication;
+
+import static dev.vedette.store.command.AclCategory.ADMIN;
+import static dev.vedette.store.command.AclCategory.CONNECTION;
+import static dev.vedette.store.command.AclCategory.DANGEROUS;
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.store.command.CommandFlag.FAST;
+import static dev.vedette.store.command.CommandFlag.LOADING;
+import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
+import static dev.vedette.store.command.CommandFlag.NO_ASYNC_LOADING;
+import static dev.vedette.store.command.CommandFlag.NO_MULTI;
+import static dev.vedette.store.command.CommandFlag.STALE;
+
+import dev.vedette.store.change.ReplicationState;
+import dev.vedette.store.command.AccessControl;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.Errors;
+import dev.vedette.store.role.AckWait;
+import dev.vedette.store.role.AofWait;
+import dev.vedette.store.role.Failover;
+import dev.vedette.store.role.ReplicationOutbox;
+import dev.vedette.store.role.Roles;
+import dev.vedette.store.role.TailWait;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.session.Replies;
+import dev.vedette.store.session.Session;
+import dev.vedette.wire.bus.SnapshotContents;
+import dev.vedette.wire.bus.ToReplication;
+import dev.vedette.wire.bus.ToStore.LinkState;
+import dev.vedette.wire.bus.ToStore.ReplicaProgress;
+import dev.vedette.wire.bus.ToStore.ReplicaStatus;
+import dev.vedette.wire.syntax.Words;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Replication commands: REPLICAOF, ROLE, WAIT, WAITAOF, PSYNC, SYNC, REPLCONF and FAILOVER. */
+public final class ReplicationCommands {
+
+    private static final int ANNOUNCED_IP_BYTES_MAX = 255;
+    private static final String GROUP = "server";
+
+    private final Roles roles;
+    private final Failover failover;
+    private final ReplicationOutbox outbox;
+    private final AccessControl access;
+
+    public ReplicationCommands(Roles roles, Failover failover, ReplicationOutbox outbox, AccessControl access) {
+        this.access = access;
+        this.roles = roles;
+        this.failover = failover;
+        this.outbox = outbox;
+    }
+
+    /** Returns the command declarations. */
+    public List<Command> family() {
+        return List.of(
+                command("replicaof", "Makes the server a replica of a master, or a master with NO ONE.")
+                        .since("5.0.0")
+                        .group(GROUP)
+                        .arity(3)
+                        .flags(CommandFlag.ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING)
+                        .runs(this::replicaOf),
+                command("slaveof", "Former name of REPLICAOF.")
+                        .since("1.0.0")
+                        .group(GROUP)
+                        .arity(3)
+                        .flags(CommandFlag.ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING)
+                        .runs(this::replicaOf),
+                command("role", "Returns the replication role, with the server's master or replicas.")
+                        .since("2.8.12")
+                        .group(GROUP)
+                        .arity(1)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST)
+                        .acl(ADMIN, DANGEROUS)
+                        .runs(this::role),
+                command("wait", "Waits until replicas have acknowledged this client's writes.")
+                        .since("3.0.0")
+                        .group("generic")
+                        .arity(3)
+                        .flags(NOSCRIPT)
+                        .acl(CONNECTION)
+                        .tips("request_policy:all_shards", "response_policy:agg_min")
+                        .runs(ReplicationCommands::await),
+                command("waitaof", "Waits until this client's writes are fsynced to the local or replicas' AOF.")
+                        .since("7.2.0")
+                        .group("generic")
+                        .arity(4)
+                        .flags(NOSCRIPT, CommandFlag.BLOCKING)
+                        .acl(CONNECTION)
+                        .tips("request_policy:all_shards", "response_policy:agg_min")
+                        .runs(ReplicationCommands::awaitSaved),
+                command("psync", "Requests the replication stream from an offset. Sent by replicas.")
+                        .since("2.8.0")
+                        .group(GROUP)
+                        .complexity("")
+                        .arity(-3)
+                        .flags(CommandFlag.ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
+                        .runs(this::psync),
+                command("sync", "Requests a snapshot followed by the replication stream. Sent by legacy replicas.")
+                        .since("1.0.0")
+                        .group(GROUP)
+                        .complexity("")
+                        .arity(1)
+                        .flags(CommandFlag.ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
+                        .runs(call -> sync(call, true, "?", -1)),
+                command("replconf", "Reports a replica's address, capabilities and offset. Sent by replicas.")
+                        .since("3.0.0")
+                        .group(GROUP)
+                        .arity(-1)
+                        .flags(CommandFlag.ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY)
+                        .runs(this::replconf),
+                command("failover", "Swaps roles with a replica after it has caught up with all writes.")
+                        .since("6.2.0")
+                        .group(GROUP)
+                        .arity(-1)
+                        .flags(CommandFlag.ADMIN, NOSCRIPT, STALE)
+                        .runs(this::failover));
+    }
+
+    // ------------------------------------------------------------------ roles
+
+    private void replicaOf(Call call) {
+        if (failover.isInProgress()) {
+            call.fail("ERR REPLICAOF not allowed while failing over.");
+            return;
+        }
+        ReplicationState state = call.server.replication;
+        if (call.args().is(1, "no") && call.args().is(2, "one")) {
+            if (state.isReplica()) {
+                roles.lead();
+                call.server.log.log(
+                        Level.INFO, "MASTER MODE enabled (user request from '" + describe(call.session()) + "')");
+            }
+            call.out().ok();
+            return;
+        }
+        if (call.session().kind == Session.Kind.REPLICA) {
+            call.fail("ERR Command is not valid when client is a replica.");
+            return;
+        }
+        long port = call.integerArg(2, 0, 65535, "ERR Invalid master port");
+        if (call.failed()) {
+            return;
+        }
+        String host = call.args().text(1);
+        if (state.isReplica() && host.equalsIgnoreCase(state.masterHost()) && state.masterPort() == port) {
+            call.server.log.log(Level.INFO, "Ignoring REPLICAOF: this server is already a replica of that master.");
+            outbox.tell(new ToReplication.AskMasterNow(state.term()));
+            call.out().simple("OK Already connected to specified master");
+            return;
+        }
+        roles.follow(host, (int) port, false);
+        call.server.log.log(
+                Level.INFO,
+                "REPLICAOF " + host + ":" + port + " enabled (user request from '" + describe(call.session()) + "')");
+        call.out().ok();
+    }
+
+    private static String describe(Session session) {
+        return "id=" + session.id() + " addr=" + session.connection().remoteAddress() + " name=" + session.name;
+    }
+
+    private void role(Call call) {
+        roles.checkMasterLink();
+        ReplicationState state = call.server.replication;
+        Replies out = call.out();
+        if (!state.isReplica()) {
+            out.array(3);
+            out.bulk("master");
+            out.integer(call.server.changes.offset());
+            int mark = out.open();
+            int online = 0;
+            for (ReplicaProgress replica : state.replicas().values()) {
+                if (replica.status() == ReplicaStatus.ONLINE) {
+                    out.array(3);
+                    out.bulk(replica.host());
+                    out.bulkInteger(replica.port());
+                    out.bulkInteger(replica.ackOffset());
+                    online++;
+                }
+            }
+            out.closeArray(mark, online);
+            return;
+        }
+        out.array(5);
+        out.bulk("slave");
+        out.bulk(String.valueOf(state.masterHost()));
+        out.integer(state.masterPort());
+        out.bulk(state.link.name().toLowerCase(Locale.ROOT));
+        out.integer(state.link == LinkState.CONNECTED ? call.server.changes.offset() : -1);
+    }
+
+    // ------------------------------------------------------------------ waiting for replicas
+
+    private static void await(Call call) {
+        if (call.server.replication.isReplica()) {
+            call.fail(
+                    "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica"
+                            + " is configured to be writable (which is not the default) writes to replicas are just local and"
+                            + " are not propagated.");
+            return;
+        }
+        long wanted = call.integerArg(1);
+        if (call.failed()) {
+            return;
+        }
+        long deadline = deadline(call, 2);
+        if (call.failed()) {
+            return;
+        }
+        ReplicationState state = call.server.replication;
+        long offset = call.session().writeOffset;
+        int reached = state.replicasAt(offset);
+        if (reached >= wanted || !call.mayBlock()) {
+            call.out().integer(reached);
+            return;
+        }
+        call.server.ackRequests.ask();
+        call.waitFor(new AckWait(state, offset, wanted, deadline));
+    }
+
+    /** Parses a timeout in milliseconds and returns the deadline as Unix time. A timeout of 0 gives Long.MAX_VALUE. */
+    private static long deadline(Call call, int argument) {
+        long timeoutMillis = call.integerArg(argument, "ERR timeout is not an integer or out of range");
+        if (!call.failed() && timeoutMillis < 0) {
+            call.fail("ERR timeout is negative");
+        }
+        long deadline = call.nowMillis() + timeoutMillis;
+        if (!call.failed() && deadline < 0) {
+            call.fail("ERR timeout is out of range");
+        }
+        return timeoutMillis == 0 ? Long.MAX_VALUE : deadline;
+    }
+
+    private static void awaitSaved(Call call) {
+        long own = call.integerArg(1, 0, 1, "ERR value is out of range, must be between 0 and 1");
+        if (call.failed()) {
+            return;
+        }
+        long replicas = call.integerArg(2, 0, Long.MAX_VALUE, "ERR value is out of range, must be positive");
+        if (call.failed()) {
+            return;
+        }
+        long deadline = deadline(call, 3);
+        if (call.failed()) {
+            return;
+        }
+        if (call.server.replication.isReplica()) {
+            call.fail("ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are"
+                    + " just local and are not propagated.");
+            return;
+        }
+        if (own > 0 && !call.server.appendOnly.enabled) {
+            call.fail(AofWait.NO_FILE);
+            return;
+        }
+        AofWait wait = new AofWait(
+                call.server.appendOnly,
+                call.server.replication,
+                call.session().writeOffset,
+                own > 0,
+                replicas,
+                deadline);
+        if (wait.isMet() || !call.mayBlock()) {
+            wait.answer(call.out());
+            return;
+        }
+        call.server.ackRequests.ask();
+        wait.begin();
+        call.waitFor(wait);
+    }
+
+    // ------------------------------------------------------------------ commands from replicas
+
+    private void psync(Call call) {
+        if (call.session().kind == Session.Kind.REPLICA) {
+            return; // already a replica: ignore the repeated request
+        }
+        long offset = call.integerArg(2);
+        if (call.failed()) {
+            call.server.log.log(
+                    Level.WARNING,
+                    "Replica " + host(call.session()) + ":" + port(call.session())
+                            + " asks for synchronization but with a wrong offset");
+            return;
+        }
+        String replid = call.args().text(1);
+        if (call.argc() > 3 && call.args().is(3, "failover") && !promoteForFailover(call, replid)) {
+            return;
+        }
+        sync(call, false, replid, offset);
+    }
+
+    private static String port(Session replica) {
+        int port = replica.replica.listeningPort;
+        return port == 0 ? "<unknown-replica-port>" : Integer.toString(port);
+    }
+
+    private boolean promoteForFailover(Call call, String replid) {
+        ReplicationState state = call.server.replication;
+        call.server.log.log(Level.WARNING, "Failover request received for replid " + replid + ".");
+        if (!state.isReplica()) {
+            call.fail("ERR PSYNC FAILOVER can't be sent to a master.");
+            return false;
+        }
+        if (!replid.equalsIgnoreCase(state.replid())) {
+            call.fail("ERR PSYNC FAILOVER replid must match my replid.");
+            return false;
+        }
+        roles.lead();
+        call.server.log.log(
+                Level.INFO, "MASTER MODE enabled (failover request from '" + describe(call.session()) + "')");
+        return true;
+    }
+
+    private void sync(Call call, boolean bare, String replid, long offset) {
+        Session session = call.session();
+        if (session.kind == Session.Kind.REPLICA) {
+            return;
+        }
+        if (failover.isInProgress()) {
+            call.fail("NOMASTERLINK Can't SYNC while failing over");
+            return;
+        }
+        if (call.server.replication.isReplica() && call.server.replication.link != LinkState.CONNECTED) {
+            call.fail("NOMASTERLINK Can't SYNC while not connected with my master");
+            return;
+        }
+        if (call.out().length() > 0 || session.connection().pendingOutputBytes() > 0) {
+            call.fail("ERR SYNC and PSYNC are invalid with pending output");
+            return;
+        }
+        if (session.replica.contents != SnapshotContents.ALL && !session.replica.eof) {
+            call.fail("ERR Filtered replica requires EOF capability");
+            return;
+        }
+        handOver(call, bare, replid, offset);
+    }
+
+    /** Hands the socket of a client that requested a sync to the replication verticle. */
+    private void handOver(Call call, boolean bareSync, String replid, long offset) {
+        Session session = call.session();
+        var handed = session.connection().handOver();
+        if (handed == null) {
+            return;
+        }
+        session.kind = Session.Kind.REPLICA;
+        Session.ReplicaDetails details = session.replica;
+        outbox.tell(new ToReplication.ReplicaLink(
+                session.id(),
+                handed.socket(),
+                handed.unread(),
+                host(session),
+                details.listeningPort,
+                details.eof,
+                details.psync2,
+                bareSync,
+                replid,
+                offset,
+                details.rdbOnly,
+                details.contents));
+    }
+
+    /** Returns the replica's announced IP address, or its remote address if it announced none. */
+    private static String host(Session session) {
+        String announced = session.replica.announcedIp;
+        String remote = session.connection().remoteAddress();
+        return announced != null && !announced.isEmpty() ? announced : remote.substring(0, remote.lastIndexOf(':'));
+    }
+
+    private void replconf(Call call) {
+        if (call.argc() % 2 == 0) {
+            call.fail(Errors.SYNTAX);
+            return;
+        }
+        if (call.argc() == 5 && call.args().is(1, "tail") && call.args().is(3, "from")) {
+            tail(call);
+            return;
+        }
+        Session.ReplicaDetails details = call.session().replica;
+        for (int i = 1; i < call.argc(); i += 2) {
+            if (call.args().is(i, "ack")) {
+                return; // the client is not a replica yet; ACK never gets a reply
+            } else if (call.args().is(i, "getack")) {
+                if (call.fromMaster()) {
+                    outbox.acknowledgementWanted();
+                }
+                return;
+            }
+            String error = option(call, i, details);
+            if (error != null) {
+                call.fail(error);
+                return;
+            }
+        }
+        call.out().ok();
+    }
+
+    /**
+     * REPLCONF TAIL replid FROM offset: returns the replication stream after that offset to a master that lost its AOF
+     * tail.
+     */
+    private void tail(Call call) {
+        long offset = call.integerArg(4, 0, Long.MAX_VALUE - 1, "ERR value is out of range, must be positive");
+        if (call.failed()) {
+            return;
+        }
+        // The reply exposes all recent writes, so require the same permission as PSYNC.
+        Command psync = call.server.commands.get("psync");
+        if (psync == null || !access.permits(call.session(), psync, Args.of("PSYNC", "?", "-1"))) {
+            call.fail("NOPERM REPLCONF TAIL needs the permission to run PSYNC");
+        } else if (!call.mayBlock() || !call.server.replication.isReplica()) {
+            call.fail("ERR REPLCONF TAIL is only allowed on a replica and outside a transaction");
+        } else {
+            call.waitFor(new TailWait());
+            outbox.tell(new ToReplication.TailWanted(
+                    call.session().id(), call.args().text(2), offset));
+        }
+    }
+
+    private static @Nullable String option(Call call, int i, Session.ReplicaDetails details) {
+        String value = call.args().text(i + 1);
+        switch (call.args().text(i).toLowerCase(Locale.ROOT)) {
+            case "listening-port" -> {
+                if (!call.args().isInteger(i + 1)) {
+                    return Errors.NOT_AN_INTEGER;
+                }
+                details.listeningPort = (int) call.args().integer(i + 1);
+            }
+            case "ip-address" -> {
+                if (value.length() > ANNOUNCED_IP_BYTES_MAX) {
+                    return "ERR REPLCONF ip-address provided by replica instance is too long: " + value.length()
+                            + " bytes";
+                }
+                details.announcedIp = value;
+            }
+            case "capa" -> {
+                details.eof |= call.args().is(i + 1, "eof");
+                details.psync2 |= call.args().is(i + 1, "psync2");
+            }
+            case "rdb-only" -> {
+                if (!call.args().isInteger(i + 1)) {
+                    return Errors.NOT_AN_INTEGER;
+                }
+                long number = call.args().integer(i + 1);
+                if (number != 0 && number != 1) {
+                    return "ERR value is out of range, value must between 0 and 1";
+                }
+                details.rdbOnly = number == 1;
+            }
+            case "rdb-filter-only" -> {
+                List<String> filters = Words.split(value);
+                if (filters == null) {
+                    return "ERR Missing rdb-filter-only values";
+                }
+                details.contents = SnapshotContents.NOTHING;
+                for (String filter : filters) {
+                    if (!filter.equalsIgnoreCase("functions")) {
+                        return "ERR Unsupported rdb-filter-only option: " + filter;
+                    }
+                    details.contents = SnapshotContents.FUNCTIONS;
+                }
+            }
+            default -> {
+                return "ERR Unrecognized REPLCONF option: " + call.args().text(i);
+            }
+        }
+        return null;
+    }
+
+    // ------------------------------------------------------------------ failover
+
+    private void failover(Call call) {
+        if (call.argc() == 2 && call.args().is(1, "abort")) {
+            if (!failover.isInProgress()) {
+                call.fail("ERR No failover in progress.");
+                return;
+            }
+            failover.abort("Failover manually aborted");
+            call.out().ok();
+            return;
+        }
+        String host = null;
+        int port = 0;
+        long timeoutMillis = 0;
+        boolean force = false;
+        for (int i = 1; i < call.argc(); i++) {
+            if (call.args().is(i, "timeout") && i + 1 < call.argc() && timeoutMillis == 0) {
+                timeoutMillis = call.integerArg(++i);
+                if (!call.failed() && timeoutMillis <= 0) {
+                    call.fail("ERR FAILOVER timeout must be greater than 0");
+                }
+            } else if (call.args().is(i, "to") && i + 2 < call.argc() && host == null) {
+                host = call.args().text(i + 1);
+                port = (int) call.integerArg(i + 2);
+                i += 2;
+            } else if (call.args().is(i, "force") && !force) {
+                force = true;
+            } else {
+                call.fail(Errors.SYNTAX);
+            }
+            if (call.failed()) {
+                return;
+            }
+        }
+        String refusal = refusal(call, host, port, timeoutMillis, force);
+        if (refusal != null) {
+            call.fail(refusal);
+            return;
+        }
+        call.out().ok();
+        failover.begin(host, port, timeoutMillis, force);
+    }
+
+    private @Nullable String refusal(Call call, @Nullable String host, int port, long timeoutMillis, boolean force) {
+        ReplicationState state = call.server.replication;
+        if (failover.isInProgress()) {
+            return "ERR FAILOVER already in progress.";
+        }
+        if (state.isReplica()) {
+            return "ERR FAILOVER is not valid when server is a replica.";
+        }
+        if (state.replicas().isEmpty()) {
+            return "ERR FAILOVER requires connected replicas.";
+        }
+        if (force && (timeoutMillis == 0 || host == null)) {
+            return "ERR FAILOVER with force option requires both a timeout and target HOST and IP.";
+        }
+        if (host == null) {
+            return null;
+        }
+        for (ReplicaProgress replica : state.replicas().values()) {
+            if (Failover.isAt(replica, host, port)) {
+                return replica.status() == ReplicaStatus.ONLINE ? null : "ERR FAILOVER target replica is not online.";
+            }
+        }
+        return "ERR FAILOVER target HOST and PORT is not a replica.";
+    }
+}

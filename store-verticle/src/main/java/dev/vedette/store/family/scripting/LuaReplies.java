@@ -1,0 +1,478 @@
+package dev.vedette.store.family.scripting;
+
+import dev.vedette.store.lua.Lua;
+import dev.vedette.store.lua.LuaState;
+import dev.vedette.store.session.Doubles;
+import dev.vedette.store.session.Replies;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/** Converts RESP replies to Lua values and back. */
+final class LuaReplies {
+
+    /** Field names of the tables that represent RESP types without a Lua equivalent. */
+    private static final String ERROR = "err";
+
+    private static final String STATUS = "ok";
+    private static final String DOUBLE = "double";
+    private static final String BIG_NUMBER = "big_number";
+    private static final String VERBATIM = "verbatim_string";
+    private static final String MAP = "map";
+    private static final String SET = "set";
+    /** Marks an error that the error statistics already include. */
+    private static final String COUNTED = "ignore_error_stats_update";
+
+    private LuaReplies() {}
+
+    // ------------------------------------------------------------------ to Lua
+
+    /** Pushes the error table for a command's error, marked as already counted in the statistics. */
+    static void pushError(long thread, String text) {
+        Lua.createTable(thread, 0, 2);
+        Lua.push(thread, text);
+        Lua.setField(thread, -2, ERROR);
+        Lua.push(thread, true);
+        Lua.setField(thread, -2, COUNTED);
+    }
+
+    /** Pushes the error table for an error that did not come from a command. */
+    static void pushOwnError(long thread, String text) {
+        Lua.createTable(thread, 0, 1);
+        Lua.push(thread, text);
+        Lua.setField(thread, -2, ERROR);
+    }
+
+    /** Returns the error text with a code, adding ERR if necessary, and without leading or trailing line breaks. */
+    static String withCode(String text) {
+        String bare = text.startsWith("-") ? text.substring(1) : text;
+        int start = 0;
+        int end = bare.length();
+        while (start < end && isLineBreak(bare.charAt(start))) {
+            start++;
+        }
+        while (start < end && isLineBreak(bare.charAt(end - 1))) {
+            end--;
+        }
+        String line = bare.substring(start, end);
+        return text.startsWith("-") && bare.indexOf(' ') >= 0 ? line : "ERR " + line;
+    }
+
+    private static boolean isLineBreak(int c) {
+        return c == '\r' || c == '\n';
+    }
+
+    /** Pushes the single reply in the buffer. */
+    static void push(long thread, byte[] resp, int length) {
+        new Reader(thread, resp, length).value();
+    }
+
+    /** Parses RESP without validation, because this server wrote it. */
+    private static final class Reader {
+        private final long thread;
+        private final byte[] resp;
+        private final int end;
+        private int at;
+
+        Reader(long thread, byte[] resp, int length) {
+            this.thread = thread;
+            this.resp = resp;
+            this.end = length;
+        }
+
+        void value() {
+            if (!Lua.checkStack(thread, 6)) {
+                throw new IllegalStateException("the reply does not fit on the Lua stack");
+            }
+            char type = (char) resp[at++];
+            switch (type) {
+                case '+' -> tagged(STATUS);
+                case '-' -> pushError(thread, withCode("-" + line()));
+                case ':' -> Lua.push(thread, (double) number());
+                case '$' -> bulk();
+                case '*', '>' -> array();
+                case '_' -> {
+                    line();
+                    Lua.pushNil(thread);
+                }
+                case '#' -> Lua.push(thread, line().equals("t"));
+                case ',' -> {
+                    Lua.createTable(thread, 0, 1);
+                    Lua.push(thread, real(line()));
+                    Lua.setField(thread, -2, DOUBLE);
+                }
+                case '(' -> tagged(BIG_NUMBER);
+                case '=' -> verbatim();
+                case '%' -> map();
+                case '~' -> set();
+                case '|' -> attribute();
+                default -> throw new IllegalStateException("unknown RESP type: " + type);
+            }
+        }
+
+        private int lineEnd() {
+            int cr = at;
+            while (resp[cr] != '\r' && cr < end) {
+                cr++;
+            }
+            return cr;
+        }
+
+        private String line() {
+            int cr = lineEnd();
+            String text = new String(resp, at, cr - at, StandardCharsets.ISO_8859_1);
+            at = cr + 2;
+            return text;
+        }
+
+        private long number() {
+            int cr = lineEnd();
+            boolean negative = resp[at] == '-';
+            long value = 0;
+            for (int i = negative ? at + 1 : at; i < cr; i++) {
+                value = value * 10 + resp[i] - '0';
+            }
+            at = cr + 2;
+            return negative ? -value : value;
+        }
+
+        private static double real(String text) {
+            byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+            return Doubles.parse(bytes, 0, bytes.length);
+        }
+
+        private void tagged(String field) {
+            int cr = lineEnd();
+            Lua.createTable(thread, 0, 1);
+            Lua.push(thread, resp, at, cr - at);
+            Lua.setField(thread, -2, field);
+            at = cr + 2;
+        }
+
+        private void bulk() {
+            int length = (int) number();
+            if (length < 0) {
+                Lua.push(thread, false);
+                return;
+            }
+            Lua.push(thread, resp, at, length);
+            at += length + 2;
+        }
+
+        private void array() {
+            int count = (int) number();
+            if (count < 0) {
+                Lua.push(thread, false);
+                return;
+            }
+            Lua.createTable(thread, count, 0);
+            for (int i = 1; i <= count; i++) {
+                value();
+                Lua.rawSet(thread, -2, i);
+            }
+        }
+
+        private void verbatim() {
+            int length = (int) number();
+            Lua.createTable(thread, 0, 1);
+            Lua.createTable(thread, 0, 2);
+            Lua.push(thread, resp, at + 4, length - 4);
+            Lua.setField(thread, -2, "string");
+            Lua.push(thread, resp, at, 3);
+            Lua.setField(thread, -2, "format");
+            Lua.setField(thread, -2, VERBATIM);
+            at += length + 2;
+        }
+
+        private void map() {
+            int pairs = (int) number();
+            Lua.createTable(thread, 0, 1);
+            Lua.createTable(thread, 0, pairs);
+            for (int i = 0; i < pairs; i++) {
+                value();
+                value();
+                put();
+            }
+            Lua.setField(thread, -2, MAP);
+        }
+
+        private void set() {
+            int count = (int) number();
+            Lua.createTable(thread, 0, 1);
+            Lua.createTable(thread, 0, count);
+            for (int i = 0; i < count; i++) {
+                value();
+                Lua.push(thread, true);
+                put();
+            }
+            Lua.setField(thread, -2, SET);
+        }
+
+        /** Pops a key and a value into the table below them. An entry with a nil key is dropped. */
+        private void put() {
+            if (Lua.type(thread, -2) == Lua.NIL) {
+                Lua.setTop(thread, -3);
+            } else {
+                Lua.rawSet(thread, -3);
+            }
+        }
+
+        /** Skips an attribute and pushes the reply that follows it. */
+        private void attribute() {
+            int pairs = (int) number();
+            for (int i = 0; i < 2 * pairs; i++) {
+                value();
+                Lua.setTop(thread, -2);
+            }
+            value();
+        }
+    }
+
+    // ------------------------------------------------------------------ from Lua
+
+    /** Writes the top value of the state's script thread as a reply. */
+    static void write(LuaState state, Replies out, int scriptProtocol) {
+        new Writer(state, out, scriptProtocol).write();
+    }
+
+    /** Walks nested tables iteratively, because the script controls their depth. */
+    private static final class Writer {
+        private static final int MAX_MOVES_PER_BYTE = 16;
+
+        private enum Kind {
+            ARRAY,
+            MAP,
+            MAP_VALUE,
+            SET
+        }
+
+        private final long thread;
+        private final Replies out;
+        private final int scriptProtocol;
+
+        private Kind[] kinds = new Kind[8];
+        private int[] marks = new int[8];
+        private int[] counts = new int[8];
+        private int depth;
+
+        private final TraversalBudget budget;
+        private final long maxBytes;
+        private long stringBytes;
+        /** Closing an aggregate inserts its header, which moves all bytes of its elements. */
+        private long movedBytes;
+
+        Writer(LuaState state, Replies out, int scriptProtocol) {
+            this.thread = state.thread();
+            this.budget = new TraversalBudget(state);
+            this.maxBytes = state.maxBytes();
+            this.out = out;
+            this.scriptProtocol = scriptProtocol;
+        }
+
+        void write() {
+            value();
+            while (depth > 0) {
+                if (!budget.tryVisit() || stringBytes > maxBytes || movedBytes > MAX_MOVES_PER_BYTE * maxBytes) {
+                    abort();
+                    return;
+                }
+                step(depth - 1);
+            }
+        }
+
+        /** Replaces the partial reply with an error. */
+        private void abort() {
+            out.truncate(marks[0]);
+            out.closeArray(marks[0], 0);
+            out.truncate(marks[0]);
+            out.error("ERR the script's reply is too large");
+        }
+
+        private void pop(int values) {
+            Lua.setTop(thread, -1 - values);
+        }
+
+        private void step(int level) {
+            switch (kinds[level]) {
+                case ARRAY -> {
+                    Lua.rawGet(thread, -1, counts[level] + 1);
+                    if (Lua.type(thread, -1) == Lua.NIL) {
+                        out.closeArray(marks[level], counts[level]);
+                        close(2);
+                    } else {
+                        counts[level]++;
+                        value();
+                    }
+                }
+                case MAP -> {
+                    if (Lua.next(thread, -2)) {
+                        kinds[level] = Kind.MAP_VALUE;
+                        Lua.copy(thread, -2);
+                        value();
+                    } else {
+                        out.closeMap(marks[level], counts[level]);
+                        close(1);
+                    }
+                }
+                case MAP_VALUE -> {
+                    kinds[level] = Kind.MAP;
+                    counts[level]++;
+                    value();
+                }
+                case SET -> {
+                    if (Lua.next(thread, -2)) {
+                        pop(1);
+                        counts[level]++;
+                        Lua.copy(thread, -1);
+                        value();
+                    } else {
+                        out.closeSet(marks[level], counts[level]);
+                        close(1);
+                    }
+                }
+            }
+        }
+
+        private void close(int values) {
+            movedBytes += out.length() - marks[--depth];
+            pop(values);
+        }
+
+        private void open(Kind kind) {
+            if (depth == kinds.length) {
+                kinds = Arrays.copyOf(kinds, depth * 2);
+                marks = Arrays.copyOf(marks, depth * 2);
+                counts = Arrays.copyOf(counts, depth * 2);
+            }
+            kinds[depth] = kind;
+            marks[depth] = out.open();
+            counts[depth++] = 0;
+        }
+
+        /** Writes and pops the top value, or opens an aggregate and leaves its table on the stack. */
+        private void value() {
+            if (!Lua.checkStack(thread, 5)) {
+                out.error("ERR reached lua stack limit");
+                pop(1);
+                return;
+            }
+            switch (Lua.type(thread, -1)) {
+                case Lua.STRING -> out.bulk(text());
+                case Lua.NUMBER -> out.integer(integer(Lua.number(thread, -1)));
+                case Lua.BOOLEAN -> bool(Lua.isTrue(thread, -1));
+                case Lua.TABLE -> {
+                    table();
+                    return;
+                }
+                default -> out.nil();
+            }
+            pop(1);
+        }
+
+        private byte[] text() {
+            byte[] text = Arguments.string(thread, -1);
+            stringBytes += text.length;
+            return text;
+        }
+
+        /** Converts like C on x86-64: NaN and out-of-range values become {@link Long#MIN_VALUE}. */
+        private static long integer(double number) {
+            long value = (long) number;
+            return Double.isNaN(number) || value == Long.MAX_VALUE ? Long.MIN_VALUE : value;
+        }
+
+        private void bool(boolean value) {
+            if (scriptProtocol == 3) {
+                out.bool(value);
+            } else if (value) {
+                out.integer(1);
+            } else {
+                out.nil();
+            }
+        }
+
+        /** Pushes a field of the top table and returns true if it has the given type; otherwise pushes nothing. */
+        private boolean field(String name, int type) {
+            Lua.getField(thread, -1, name);
+            if (Lua.type(thread, -1) == type) {
+                return true;
+            }
+            pop(1);
+            return false;
+        }
+
+        private void table() {
+            if (field(ERROR, Lua.STRING)) {
+                String text = new String(text(), StandardCharsets.ISO_8859_1);
+                pop(1);
+                boolean counted = field(COUNTED, Lua.BOOLEAN);
+                out.error(text, counted && Lua.isTrue(thread, -1));
+                pop(counted ? 2 : 1);
+            } else if (field(STATUS, Lua.STRING)) {
+                line('+');
+                pop(2);
+            } else if (field(DOUBLE, Lua.NUMBER)) {
+                out.dbl(Lua.number(thread, -1));
+                pop(2);
+            } else if (field(BIG_NUMBER, Lua.STRING)) {
+                if (out.protocol() == 3) {
+                    line('(');
+                } else {
+                    out.bulk(oneLine(text()));
+                }
+                pop(2);
+            } else if (!verbatim()) {
+                aggregate();
+            }
+        }
+
+        private static byte[] oneLine(byte[] text) {
+            for (int i = 0; i < text.length; i++) {
+                if (isLineBreak(text[i])) {
+                    text[i] = ' ';
+                }
+            }
+            return text;
+        }
+
+        private void line(char sign) {
+            byte[] text = oneLine(text());
+            byte[] line = new byte[text.length + 3];
+            line[0] = (byte) sign;
+            System.arraycopy(text, 0, line, 1, text.length);
+            line[line.length - 2] = '\r';
+            line[line.length - 1] = '\n';
+            out.raw(line, 0, line.length);
+        }
+
+        private boolean verbatim() {
+            if (!field(VERBATIM, Lua.TABLE)) {
+                return false;
+            }
+            if (field("format", Lua.STRING)) {
+                String format = new String(text(), StandardCharsets.ISO_8859_1) + "   ";
+                pop(1);
+                if (field("string", Lua.STRING)) {
+                    out.verbatim(format.substring(0, 3), text());
+                    pop(3);
+                    return true;
+                }
+            }
+            pop(1);
+            return false;
+        }
+
+        private void aggregate() {
+            if (field(MAP, Lua.TABLE)) {
+                Lua.remove(thread, -2);
+                Lua.pushNil(thread);
+                open(Kind.MAP);
+            } else if (field(SET, Lua.TABLE)) {
+                Lua.remove(thread, -2);
+                Lua.pushNil(thread);
+                open(Kind.SET);
+            } else {
+                open(Kind.ARRAY);
+            }
+        }
+    }
+}

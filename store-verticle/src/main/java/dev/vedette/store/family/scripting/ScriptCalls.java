@@ -1,0 +1,148 @@
+package dev.vedette.store.family.scripting;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.Errors;
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.session.Connection;
+import dev.vedette.store.session.Replies;
+import dev.vedette.store.session.Session;
+import org.jspecify.annotations.Nullable;
+
+/** Executes the commands that scripts call, in one socketless session shared by all scripts. */
+final class ScriptCalls {
+
+    private final ServerState server;
+    private final Session session;
+    /** Set by DEBUG SET-DISABLE-DENY-SCRIPTS: scripts may call noscript commands. */
+    boolean allAllowed;
+
+    ScriptCalls(ServerState server) {
+        this.server = server;
+        this.session = new Session(0, new NoConnection(), server.startMillis);
+        session.authenticated = true;
+    }
+
+    Session session() {
+        return session;
+    }
+
+    /** Prepares the session for a script run by this client. */
+    void begin(Session caller) {
+        session.caller = caller;
+        session.kind = caller.kind;
+        session.account = caller.account;
+        session.database = caller.database;
+        session.replies().setProtocol(2);
+    }
+
+    void setProtocol(int protocol) {
+        session.replies().setProtocol(protocol);
+    }
+
+    int protocol() {
+        return session.replies().protocol();
+    }
+
+    /**
+     * Executes a command and pushes its reply.
+     *
+     * @return whether the reply is an error
+     */
+    boolean call(ScriptRun run, Dispatcher dispatcher, Args args, long thread) {
+        Command command = server.commands.resolve(args);
+        String refusal = refusal(run, dispatcher, command, args);
+        if (refusal != null) {
+            server.stats.countError(refusal);
+            if (command != null) {
+                command.stats.rejected++;
+            }
+            LuaReplies.pushError(thread, refusal);
+            return true;
+        }
+        if (command == null) {
+            throw new IllegalStateException("an unknown command was not refused");
+        }
+        run.wrote |= command.has(CommandFlag.WRITE);
+        server.keyspace.setNowMillis(run.clockMillis); // a command before may have read the clock
+        dispatcher.executeForScript(session, command, args);
+        if (run.caller.tracking != null && command.has(CommandFlag.READONLY)) {
+            server.tracking.hasRead(run.caller, run.command, run.args);
+        }
+        Replies replies = session.replies();
+        boolean failed = replies.buffer()[0] == '-';
+        LuaReplies.push(thread, replies.buffer(), replies.length());
+        replies.clear();
+        return failed;
+    }
+
+    private @Nullable String refusal(ScriptRun run, Dispatcher dispatcher, @Nullable Command command, Args args) {
+        if (command == null) {
+            return "ERR Unknown Redis command called from script";
+        }
+        if (!command.takes(args.count()) || command.handler() == null) {
+            return "ERR Wrong number of args calling Redis command from script";
+        }
+        if (command.has(CommandFlag.NOSCRIPT) && !allAllowed) {
+            return "ERR This Redis command is not allowed from script";
+        }
+        if (dispatcher.checks().isStale() && !command.has(CommandFlag.STALE)) {
+            return "ERR Can not execute the command on a stale replica";
+        }
+        boolean fromMaster = run.caller.kind == Session.Kind.MASTER;
+        String denied = fromMaster ? null : dispatcher.accessControl().scriptRefusal(run.caller, command, args);
+        if (denied != null) {
+            return "ERR The user executing the script " + denied;
+        }
+        if (run.readOnly && (command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE))) {
+            return "ERR Write commands are not allowed from read-only scripts.";
+        }
+        // After its first write, a script must be able to finish, or it would not be atomic.
+        if (fromMaster || run.wrote) {
+            return null;
+        }
+        String unwritable = command.has(CommandFlag.WRITE) ? dispatcher.checks().writeRefusal() : null;
+        if (unwritable != null) {
+            return unwritable;
+        }
+        boolean full = dispatcher.checks().isOutOfMemory() && command.has(CommandFlag.DENYOOM);
+        return full && !run.script.has(ScriptFlag.ALLOW_OOM) ? Errors.OOM : null;
+    }
+
+    /** A connection that sends nothing, so replies stay in the session's buffer. */
+    private static final class NoConnection implements Connection {
+        @Override
+        public void flushSoon() {}
+
+        @Override
+        public void closeAfterFlush() {}
+
+        @Override
+        public void closeNow() {}
+
+        @Override
+        public void resume() {}
+
+        @Override
+        public String remoteAddress() {
+            return "lua";
+        }
+
+        @Override
+        public String localAddress() {
+            return "lua";
+        }
+
+        @Override
+        public long pendingOutputBytes() {
+            return 0;
+        }
+
+        @Override
+        public long pendingInputBytes() {
+            return 0;
+        }
+    }
+}

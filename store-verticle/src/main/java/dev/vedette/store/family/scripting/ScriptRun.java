@@ -1,0 +1,79 @@
+package dev.vedette.store.family.scripting;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.lua.LuaState;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.session.Session;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The state of one script execution: its caller, start time and permissions, and whether it has written or been killed.
+ */
+final class ScriptRun implements LuaState.Watchdog {
+
+    final Script script;
+    final Sandbox sandbox;
+    final Session caller;
+    final Command command;
+    final boolean isEval;
+    /** Whether write commands are refused. */
+    final boolean readOnly;
+
+    private final long thresholdMillis;
+    private final Consumer<ScriptRun> slow;
+    private final long startNanos = System.nanoTime();
+    /** The server time, which is frozen for the whole run. */
+    final long clockMillis;
+    /** The arguments of the EVAL or FCALL command. */
+    final Args args;
+
+    boolean wrote;
+    boolean killed;
+    /** Whether writes go to the change stream. Changed by {@code redis.set_repl}. */
+    boolean propagates = true;
+
+    /** Whether the run has exceeded busy-reply-threshold. */
+    boolean isSlow;
+
+    /**
+     * Creates a run that starts now.
+     *
+     * @param thresholdMillis the value of busy-reply-threshold; 0 disables it
+     * @param slow called repeatedly once the run exceeds the threshold
+     */
+    ScriptRun(
+            Script script,
+            Sandbox sandbox,
+            Session caller,
+            Command command,
+            Args args,
+            boolean isEval,
+            boolean readOnly,
+            long thresholdMillis,
+            long clockMillis,
+            Consumer<ScriptRun> slow) {
+        this.script = script;
+        this.sandbox = sandbox;
+        this.caller = caller;
+        this.command = command;
+        this.args = args;
+        this.isEval = isEval;
+        this.readOnly = readOnly;
+        this.thresholdMillis = thresholdMillis;
+        this.clockMillis = clockMillis;
+        this.slow = slow;
+    }
+
+    long elapsedMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    @Override
+    public boolean mayContinue() {
+        if (!killed && (isSlow || thresholdMillis > 0 && elapsedMillis() >= thresholdMillis)) {
+            slow.accept(this);
+        }
+        return !killed;
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The EVAL, SCRIPT, FCALL and FUNCTION commands, and the Lua sandbox with its libraries.
+ *
+ * <p>Input: a {@link dev.vedette.store.command.Call}. Output: one reply, and the changes that the script's commands
+ * make. Runs on the store's event loop; only the initial creation of a sandbox uses another thread.
+ */
+@NullMarked
+package dev.vedette.store.family.scripting;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,169 @@
+package dev.vedette.store.family.server;
+
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.ADMIN;
+import static dev.vedette.store.command.CommandFlag.LOADING;
+import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
+import static dev.vedette.store.command.CommandFlag.STALE;
+
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.Help;
+import dev.vedette.store.command.PendingReply;
+import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.store.config.Directive;
+import dev.vedette.store.config.Directives;
+import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.session.Args;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** CONFIG and its subcommands. */
+public final class ConfigCommands {
+
+    private static final CommandFlag[] FLAGS = {ADMIN, NOSCRIPT, LOADING, STALE};
+
+    private final Users users;
+
+    /** Creates the commands. {@code users} supplies the user directives for CONFIG REWRITE. */
+    public ConfigCommands(Users users) {
+        this.users = users;
+    }
+
+    /** Returns the command declarations. */
+    public List<Command> family() {
+        return List.of(command("config", "Reads and changes the configuration. See the subcommands.")
+                .since("2.0.0")
+                .complexity("Depends on the subcommand.")
+                .group("server")
+                .arity(-2)
+                .sub(
+                        command("get", "Returns the directives that match glob patterns.")
+                                .since("2.0.0")
+                                .complexity("O(N) for N directives given.")
+                                .group("server")
+                                .arity(-3)
+                                .flags(FLAGS)
+                                .runs(ConfigCommands::get),
+                        command("set", "Changes one or more directives atomically.")
+                                .since("2.0.0")
+                                .complexity("O(N) for N directives given.")
+                                .group("server")
+                                .arity(-4)
+                                .flags(FLAGS)
+                                .tips("request_policy:all_nodes", "response_policy:all_succeeded")
+                                .secrets(ConfigCommands::isSecret)
+                                .runs(ConfigCommands::set),
+                        command("resetstat", "Resets the statistics shown by INFO.")
+                                .since("2.0.0")
+                                .group("server")
+                                .arity(2)
+                                .flags(FLAGS)
+                                .runs(ConfigCommands::resetStat),
+                        command("rewrite", "Writes the current settings to the configuration file.")
+                                .since("2.8.0")
+                                .group("server")
+                                .arity(2)
+                                .flags(FLAGS)
+                                .runs(this::rewrite),
+                        Help.of(
+                                "config",
+                                "5.0.0",
+                                "GET <pattern> [<pattern> ...]",
+                                "    Show the directives whose names match a glob pattern.",
+                                "SET <directive> <value> [<directive> <value> ...]",
+                                "    Change directives while the server runs.",
+                                "RESETSTAT",
+                                "    Reset the statistics shown by INFO.",
+                                "REWRITE",
+                                "    Write the current settings to the configuration file.")));
+    }
+
+    /** Decodes an argument as Latin-1, because the configuration stores one byte per char. */
+    private static String latin1(Call call, int arg) {
+        return new String(
+                call.args().array(arg), call.args().offset(arg), call.args().length(arg), StandardCharsets.ISO_8859_1);
+    }
+
+    private static List<String> words(Call call) {
+        List<String> words = new ArrayList<>();
+        for (int i = 2; i < call.argc(); i++) {
+            words.add(latin1(call, i));
+        }
+        return words;
+    }
+
+    private static void get(Call call) {
+        Map<String, String> found = call.server.config.get(words(call));
+        call.out().map(found.size());
+        found.forEach((name, value) -> {
+            call.out().bulk(name.getBytes(StandardCharsets.ISO_8859_1));
+            call.out().bulk(value.getBytes(StandardCharsets.ISO_8859_1));
+        });
+    }
+
+    /** Returns true if an argument of CONFIG SET is the value of a sensitive directive and must be redacted. */
+    private static boolean isSecret(Args args, int argument) {
+        if (argument < 3 || argument % 2 == 0) {
+            return false;
+        }
+        Directive directive = Directives.find(args.text(argument - 1));
+        return directive != null && directive.is(Directive.Trait.SENSITIVE);
+    }
+
+    private static void set(Call call) {
+        if (call.argc() % 2 != 0) {
+            call.fail("ERR syntax error");
+            return;
+        }
+        String refusal =
+                call.server.config.set(words(call), call.session().isLocal(), call.server.persistence.isLoading());
+        if (refusal != null) {
+            call.fail(refusal);
+        } else if (call.server.listening.isComplete() || !call.mayBlock()) {
+            call.out().ok();
+        } else {
+            replyWhenListening(call);
+        }
+    }
+
+    /** Delays the reply until the new address is bound, because the client may connect to it immediately. */
+    private static void replyWhenListening(Call call) {
+        PendingReply reply = new PendingReply(call);
+        call.server.listening.onComplete(moved -> reply.complete(
+                moved.succeeded()
+                        ? null
+                        : "ERR CONFIG SET failed - " + moved.cause().getMessage()));
+    }
+
+    private static void resetStat(Call call) {
+        call.server.stats.reset();
+        call.server.replication.resetCounts();
+        call.server.persistence.saves = 0;
+        call.server.appendOnly.rewrites = 0;
+        for (Command command : call.server.commands.allRunnable()) {
+            command.stats.reset();
+        }
+        call.out().ok();
+    }
+
+    private void rewrite(Call call) {
+        if (call.server.config.file() == null) {
+            call.fail("ERR The server is running without a config file");
+            return;
+        }
+        try {
+            ConfigRewriter.rewrite(call.server.config, users.describeForRewrite());
+            call.server.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE executed with success.");
+            call.out().ok();
+        } catch (IOException e) {
+            String reason = ConfigRewriter.reason(e);
+            call.server.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE failed: " + reason);
+            call.fail("ERR Rewriting config file: " + reason);
+        }
+    }
+}

@@ -1,0 +1,464 @@
+package dev.vedette.store.family.server;
+
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.ADMIN;
+import static dev.vedette.store.command.CommandFlag.LOADING;
+import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
+import static dev.vedette.store.command.CommandFlag.PROTECTED;
+import static dev.vedette.store.command.CommandFlag.STALE;
+
+import dev.vedette.store.appendonly.AppendOnlyFile;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Errors;
+import dev.vedette.store.command.Help;
+import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.family.persistence.Reload;
+import dev.vedette.store.family.persistence.Shutdown;
+import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.keyspace.Access;
+import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.value.ListValue;
+import dev.vedette.store.role.ReplicationOutbox;
+import dev.vedette.store.session.Replies;
+import dev.vedette.wire.resp.RedisVersion;
+import dev.vedette.wire.syntax.Glob;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The DEBUG subcommands that apply to Vedette, for testing clients, replication and the server. The dispatcher
+ * restricts access according to enable-debug-command.
+ */
+public final class DebugCommands {
+
+    private static final String[] HELP = {
+        "CHANGE-REPL-ID",
+        "    Start a new replication history with a new replication ID.",
+        "CONFIG-REWRITE-FORCE-ALL",
+        "    Rewrite the configuration file with all directives.",
+        "DIGEST",
+        "    Show a digest of all data.",
+        "DIGEST-VALUE <key> [<key> ...]",
+        "    Show the digest of each key's value.",
+        "ERROR <text>",
+        "    Reply with <text> as an error.",
+        "HTSTATS <database>",
+        "    Show statistics of a database's hash table.",
+        "LISTPACK <key>",
+        "    Log the size of a listpack-encoded value.",
+        "LOADAOF",
+        "    Reload the data from the AOF.",
+        "LOG <message>",
+        "    Write a message to the log.",
+        "OBJECT <key>",
+        "    Show a value's encoding, size and idle time.",
+        "PANIC",
+        "    Simulate a crash: log a bug report and exit.",
+        "POPULATE <count> [<prefix>] [<size>]",
+        "    Create <count> string keys. They are not replicated.",
+        "PROTOCOL <type>",
+        "    Reply with a sample of the type: string, integer, double, bignum, null, array, set, map,",
+        "    attrib, push, verbatim, true or false.",
+        "QUICKLIST-PACKED-THRESHOLD <size>",
+        "    Accepted and ignored: Vedette's lists have no such threshold.",
+        "RELOAD [MERGE] [NOFLUSH] [NOSAVE]",
+        "    Save an RDB file and load it again.",
+        "REPLICATE <command> [<arg> ...]",
+        "    Propagate a command without running it on this server.",
+        "SEGFAULT",
+        "    Simulate a crash by SIGSEGV.",
+        "SET-ACTIVE-EXPIRE <0|1>",
+        "    Turn active expiry off (0) or on (1). When off, keys expire only on access.",
+        "SET-SKIP-CHECKSUM-VALIDATION <0|1>",
+        "    Skip (1) or verify (0) the checksums of RDB files and RESTORE payloads.",
+        "SLEEP <seconds>",
+        "    Block the server for the given time.",
+        "STRINGMATCH-LEN <string> <pattern>",
+        "    Check whether a glob pattern matches a string.",
+        "STRUCTSIZE",
+        "    Show the sizes of the internal structures that store a key.",
+    };
+
+    /** The exit status of a process killed by SIGSEGV. */
+    private static final int SEGFAULT_STATUS = 139;
+
+    /** A subcommand and its allowed argument count, which includes DEBUG and the subcommand's name. */
+    private record Sub(int argcMin, int argcMax, Command.Handler handler) {}
+
+    /** The subcommands that need no state beyond the call. */
+    private static final Map<String, Sub> SUBCOMMANDS = new HashMap<>();
+
+    private static void sub(String name, int argcMin, int argcMax, Command.Handler handler) {
+        SUBCOMMANDS.put(name, new Sub(argcMin, argcMax, handler));
+    }
+
+    static {
+        int any = Integer.MAX_VALUE;
+        sub("help", 2, 2, call -> Help.write(call.out(), "debug", HELP));
+        sub("digest", 2, 2, call -> call.out().simple(DatasetDigest.of(call.server.keyspace)));
+        sub("digest-value", 2, any, DebugCommands::digestValue);
+        sub("error", 3, 3, DebugCommands::error);
+        sub("htstats", 3, 3, DebugCommands::tableStats);
+        sub("htstats-key", 3, 3, DebugCommands::valueStats);
+        sub("listpack", 3, 3, DebugCommands::listpack);
+        sub("log", 3, 3, DebugCommands::log);
+        sub("object", 3, 3, DebugCommands::object);
+        sub("panic", 2, any, call -> crash(call, "DEBUG PANIC"));
+        sub("assert", 2, any, call -> crash(call, "DEBUG ASSERT"));
+        sub("segfault", 2, any, call -> crash(call, "crashed by signal: 11, DEBUG SEGFAULT"));
+        sub("populate", 3, 5, DebugCommands::populate);
+        sub("protocol", 3, 3, DebugCommands::protocol);
+        sub("quicklist", 3, 4, DebugCommands::quicklist);
+        sub("quicklist-packed-threshold", 3, 3, call -> call.out().ok());
+        sub("replicate", 3, any, DebugCommands::replicate);
+        sub("replybuffer", 4, 4, call -> call.out().ok());
+        sub("set-active-expire", 3, 3, DebugCommands::setActiveExpire);
+        sub("set-skip-checksum-validation", 3, 3, DebugCommands::setSkipChecksumValidation);
+        sub("sleep", 3, 3, DebugCommands::sleep);
+        sub("stringmatch-len", 4, 4, DebugCommands::stringMatch);
+        sub("structsize", 2, 2, DebugCommands::structSize);
+    }
+
+    private final Map<String, Sub> subcommands = new HashMap<>(SUBCOMMANDS);
+
+    public DebugCommands(
+            Reload reload,
+            Command.Handler fileReload,
+            AppendOnlyFile appendOnly,
+            Shutdown shutdown,
+            Scripting scripting,
+            Users users,
+            ReplicationOutbox outbox) {
+        int any = Integer.MAX_VALUE;
+        subcommands.put("reload", new Sub(2, any, reload::run));
+        subcommands.put("loadaof", new Sub(2, 2, fileReload));
+        subcommands.put("aof-flush-sleep", new Sub(3, 3, call -> {
+            appendOnly.delayWrites(call.integerArg(2));
+            if (!call.failed()) {
+                call.out().ok();
+            }
+        }));
+        subcommands.put("pause-cron", new Sub(3, 3, shutdown::pauseSignals));
+        subcommands.put("set-disable-deny-scripts", new Sub(3, 3, call -> {
+            scripting.allowAll(!call.args().is(2, "0"));
+            call.out().ok();
+        }));
+        subcommands.put("config-rewrite-force-all", new Sub(2, 2, call -> rewriteConfig(call, users)));
+        subcommands.put("change-repl-id", new Sub(2, 2, call -> changeReplicationId(call, outbox)));
+    }
+
+    /** Returns the command declarations. */
+    public List<Command> family() {
+        return List.of(command("debug", "Provides subcommands for testing and debugging.")
+                .since("1.0.0")
+                .complexity("Depends on the subcommand.")
+                .group("server")
+                .arity(-2)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, PROTECTED)
+                .runs(this::run));
+    }
+
+    private void run(Call call) {
+        String name = call.args().text(1).toLowerCase(Locale.ROOT);
+        Sub sub = subcommands.get(name);
+        if (sub == null || call.argc() < sub.argcMin || call.argc() > sub.argcMax) {
+            call.fail("ERR unknown subcommand or wrong number of arguments for '"
+                    + call.args().text(1) + "'. Try DEBUG HELP.");
+            return;
+        }
+        sub.handler.run(call);
+    }
+
+    // ------------------------------------------------------------------ data
+
+    private static void digestValue(Call call) {
+        call.out().array(call.argc() - 2);
+        for (int i = 2; i < call.argc(); i++) {
+            Object entry = call.db()
+                    .peekRaw(
+                            call.args().array(i),
+                            call.args().offset(i),
+                            call.args().length(i));
+            call.out().simple(entry == null ? DatasetDigest.none() : DatasetDigest.ofValue(entry));
+        }
+    }
+
+    private static void populate(Call call) {
+        long count = call.integerArg(2, 0, Long.MAX_VALUE, Errors.MUST_BE_POSITIVE);
+        long size = call.argc() == 5 && !call.failed()
+                ? call.integerArg(4, 0, Integer.MAX_VALUE, Errors.MUST_BE_POSITIVE)
+                : 0;
+        if (call.failed()) {
+            return;
+        }
+        String prefix = call.argc() == 3 ? "key" : call.args().text(3);
+        for (long i = 0; i < count; i++) {
+            byte[] key = (prefix + ":" + i).getBytes(StandardCharsets.UTF_8);
+            if (call.db().peek(key, 0, key.length) == null) {
+                byte[] value = ("value:" + i).getBytes(StandardCharsets.US_ASCII);
+                byte[] sized = size == 0 ? value : Arrays.copyOf(value, (int) size);
+                call.db().setString(key, 0, key.length, sized, 0, sized.length, -1);
+                call.server.watches.touched(call.db(), key);
+            }
+        }
+        call.out().ok();
+    }
+
+    private static void object(Call call) {
+        Object entry = entry(call);
+        if (entry == null) {
+            return;
+        }
+        int access = Entries.access(entry);
+        StringBuilder text = new StringBuilder("Value at:0x")
+                .append(String.format(Locale.ROOT, "%08x", Entries.address(entry)))
+                .append(" refcount:1 encoding:")
+                .append(Entries.encoding(entry))
+                .append(" serializedlength:")
+                .append(Entries.memoryBytes(entry))
+                .append(" lru:")
+                .append(access)
+                .append(" lru_seconds_idle:")
+                .append(Access.idleSeconds(access, call.nowMillis()));
+        if (Entries.value(entry) instanceof ListValue list) {
+            text.append(" ql_nodes:").append(list.chunks());
+            text.append(" ql_avg_node:").append(ReadableNumbers.fixed((double) list.size() / list.chunks(), 2));
+            text.append(" ql_listpack_max:").append(call.server.settings.listMaxListpackSize);
+            text.append(" ql_compressed:").append(call.server.settings.listCompressDepth != 0 ? 1 : 0);
+            text.append(" ql_uncompressed_size:").append(list.chunkBytes());
+        }
+        call.out().simple(text.toString());
+    }
+
+    private static @org.jspecify.annotations.Nullable Object entry(Call call) {
+        Object entry = call.db()
+                .peekRaw(
+                        call.args().array(2), call.args().offset(2), call.args().length(2));
+        if (entry == null) {
+            call.fail(Errors.NO_SUCH_KEY);
+        }
+        return entry;
+    }
+
+    private static void listpack(Call call) {
+        Object entry = entry(call);
+        if (entry == null) {
+            return;
+        }
+        if (!Entries.encoding(entry).equals("listpack")) {
+            call.fail("ERR Not a listpack encoded object.");
+            return;
+        }
+        logValue(call, entry);
+        call.out().simple("Listpack structure printed on stdout");
+    }
+
+    private static void quicklist(Call call) {
+        Object entry = entry(call);
+        if (entry == null) {
+            return;
+        }
+        if (!Entries.encoding(entry).equals("quicklist")) {
+            call.fail("ERR Not a quicklist encoded object.");
+            return;
+        }
+        logValue(call, entry);
+        call.out().simple("Quicklist structure printed on stdout");
+    }
+
+    private static void logValue(Call call, Object entry) {
+        Value value = Entries.value(entry);
+        call.server.log.log(
+                System.Logger.Level.INFO,
+                "DEBUG: " + Entries.encoding(entry) + " of " + (value == null ? 1 : value.size()) + " elements, about "
+                        + Entries.memoryBytes(entry) + " bytes");
+    }
+
+    // ------------------------------------------------------------------ tables
+
+    private static void tableStats(Call call) {
+        long number = call.integerArg(2);
+        if (call.failed()) {
+            return;
+        }
+        if (number < 0 || number >= call.server.keyspace.databaseCount()) {
+            call.fail("ERR Out of range database");
+            return;
+        }
+        String stats = call.db((int) number).describeTable();
+        call.out().verbatim("txt", stats.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private static void valueStats(Call call) {
+        Object entry = entry(call);
+        if (entry == null) {
+            return;
+        }
+        String encoding = Entries.encoding(entry);
+        Value value = Entries.value(entry);
+        if (value == null || !encoding.equals("hashtable") && !encoding.equals("skiplist")) {
+            call.fail("ERR The value stored at the specified key is not represented using an hash table");
+            return;
+        }
+        String stats = "number of elements: " + value.size() + "\nabout " + value.memoryBytes() + " bytes\n";
+        call.out().verbatim("txt", stats.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private static void structSize(Call call) {
+        call.out().bulk("bits:64 packed_entry_header:5 packed_ttl:8 object_entry:32 slot:5 array_header:12");
+    }
+
+    // ------------------------------------------------------------------ server
+
+    private static void changeReplicationId(Call call, ReplicationOutbox outbox) {
+        call.server.log.log(
+                System.Logger.Level.WARNING, "Changing replication IDs after receiving DEBUG change-repl-id");
+        call.server.replication.renew();
+        outbox.sendIdentity(true, false);
+        call.out().ok();
+    }
+
+    private static void rewriteConfig(Call call, Users users) {
+        if (call.server.config.file() == null) {
+            call.fail("ERR CONFIG-REWRITE-FORCE-ALL failed: No such file or directory");
+            return;
+        }
+        try {
+            ConfigRewriter.rewriteAll(call.server.config, users.describeForRewrite());
+            call.out().ok();
+        } catch (java.io.IOException e) {
+            call.fail("ERR CONFIG-REWRITE-FORCE-ALL failed: " + ConfigRewriter.reason(e));
+        }
+    }
+
+    private static void log(Call call) {
+        call.server.log.log(
+                System.Logger.Level.WARNING, "DEBUG LOG: " + call.args().text(2));
+        call.out().ok();
+    }
+
+    private static void replicate(Call call) {
+        byte[][] words = new byte[call.argc() - 2][];
+        for (int i = 2; i < call.argc(); i++) {
+            words[i - 2] = call.bytes(i);
+        }
+        call.propagate(words);
+        call.out().ok();
+    }
+
+    private static void setActiveExpire(Call call) {
+        call.server.settings.activeExpire = !call.args().is(2, "0");
+        call.out().ok();
+    }
+
+    private static void setSkipChecksumValidation(Call call) {
+        call.server.persistence.skipChecksumValidation = !call.args().is(2, "0");
+        call.out().ok();
+    }
+
+    /** Blocks the event loop, which stops all clients and timers of this node. */
+    private static void sleep(Call call) {
+        double seconds = dev.vedette.store.session.Doubles.parse(
+                call.args().array(2), call.args().offset(2), call.args().length(2));
+        try {
+            Thread.sleep(Math.max(0, Double.isNaN(seconds) ? 0 : (long) (seconds * 1000)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        call.out().ok();
+    }
+
+    private static void crash(Call call, String what) {
+        call.server.log.log(
+                System.Logger.Level.ERROR, "=== VEDETTE BUG REPORT START === " + RedisVersion.TEXT + " " + what);
+        Runtime.getRuntime().halt(SEGFAULT_STATUS);
+    }
+
+    private static void stringMatch(Call call) {
+        boolean matches = Glob.matches(call.bytes(3), call.bytes(2), false);
+        call.out().integer(matches ? 1 : 0);
+    }
+
+    // ------------------------------------------------------------------ protocol
+
+    private static void error(Call call) {
+        String text = new String(call.bytes(2), StandardCharsets.ISO_8859_1)
+                .replace('\r', ' ')
+                .replace('\n', ' ');
+        raw(call.out(), "-" + text + "\r\n");
+    }
+
+    private static void raw(Replies out, String resp) {
+        byte[] bytes = resp.getBytes(StandardCharsets.ISO_8859_1);
+        out.raw(bytes, 0, bytes.length);
+    }
+
+    private static void protocol(Call call) {
+        Replies out = call.out();
+        switch (call.args().text(2).toLowerCase(Locale.ROOT)) {
+            case "string" -> out.bulk("Hello World");
+            case "integer" -> out.integer(12345);
+            case "double" -> out.dbl(3.141);
+            case "bignum" -> out.bigNumber("1234567999999999999999999999999999999");
+            case "null" -> out.nil();
+            case "array" -> {
+                out.array(3);
+                threeIntegers(out);
+            }
+            case "set" -> {
+                out.set(3);
+                threeIntegers(out);
+            }
+            case "map" -> {
+                out.map(3);
+                for (int i = 0; i < 3; i++) {
+                    out.integer(i);
+                    out.bool(i == 1);
+                }
+            }
+            case "attrib" -> attribute(out);
+            case "push" -> push(call);
+            case "verbatim" -> out.verbatim("txt", "This is a verbatim\nstring".getBytes(StandardCharsets.US_ASCII));
+            case "true" -> out.bool(true);
+            case "false" -> out.bool(false);
+            default ->
+                call.fail("ERR Wrong protocol type name. Please use one of the following:"
+                        + " string|integer|double|bignum|null|array|set|map|attrib|push|verbatim|true|false");
+        }
+    }
+
+    private static void threeIntegers(Replies out) {
+        for (int i = 0; i < 3; i++) {
+            out.integer(i);
+        }
+    }
+
+    private static void attribute(Replies out) {
+        if (out.protocol() == 3) {
+            raw(out, "|1\r\n");
+            out.bulk("key-popularity");
+            out.array(2);
+            out.bulk("key:123");
+            out.integer(90);
+        }
+        out.bulk("Some real reply following the attribute");
+    }
+
+    private static void push(Call call) {
+        if (call.out().protocol() != 3) {
+            call.fail("ERR RESP2 is not supported by this command");
+            return;
+        }
+        call.out().push(2);
+        call.out().bulk("server-cpu-usage");
+        call.out().integer(42);
+        call.out().bulk("Some real reply following the push reply");
+    }
+}

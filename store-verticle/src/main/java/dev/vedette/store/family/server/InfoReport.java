@@ -1,0 +1,588 @@
+package dev.vedette.store.family.server;
+
+import dev.vedette.store.appendonly.AppendOnlyState;
+import dev.vedette.store.change.ReplicationState;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.LatencyHistogram;
+import dev.vedette.store.command.MemoryUse;
+import dev.vedette.store.command.PubSub;
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.command.ServerStats;
+import dev.vedette.store.command.SlowLog;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.family.persistence.Shutdown;
+import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.role.Roles;
+import dev.vedette.store.session.Session;
+import dev.vedette.store.snapshot.PersistenceState;
+import dev.vedette.wire.bus.ToStore.LinkState;
+import dev.vedette.wire.bus.ToStore.ReplicaProgress;
+import dev.vedette.wire.bus.ToStore.ReplicaStatus;
+import dev.vedette.wire.bus.ToStore.SyncCounts;
+import dev.vedette.wire.resp.RedisVersion;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds one INFO reply. Sections and fields follow the order of Redis 7.0.15, because clients and dashboards parse
+ * them. Fields for features that Vedette lacks, such as allocator defragmentation, have the values of a Redis that does
+ * not use the feature.
+ */
+final class InfoReport {
+
+    private final ServerState server;
+    private final Roles roles;
+    private final Scripting scripting;
+    private final Shutdown shutdown;
+    private final @Nullable Set<String> wanted;
+    private final StringBuilder out = new StringBuilder(4096);
+
+    /** Creates a report of the {@code wanted} sections, or of all sections if it is null. */
+    InfoReport(ServerState server, Roles roles, Scripting scripting, Shutdown shutdown, @Nullable Set<String> wanted) {
+        this.server = server;
+        this.roles = roles;
+        this.scripting = scripting;
+        this.shutdown = shutdown;
+        this.wanted = wanted;
+    }
+
+    String text() {
+        section("server", "Server", this::server);
+        section("clients", "Clients", this::clients);
+        section("memory", "Memory", this::memory);
+        section("persistence", "Persistence", this::persistence);
+        section("stats", "Stats", this::stats);
+        section("replication", "Replication", this::replication);
+        section("cpu", "CPU", this::cpu);
+        section(wanted != null && wanted.contains("module_list") ? "module_list" : "modules", "Modules", () -> {});
+        section("commandstats", "Commandstats", this::commandStats);
+        section("errorstats", "Errorstats", this::errorStats);
+        section("latencystats", "Latencystats", this::latencyStats);
+        section("cluster", "Cluster", () -> field("cluster_enabled", 0));
+        section("keyspace", "Keyspace", this::keyspace);
+        return out.toString();
+    }
+
+    private void section(String name, String title, Runnable fields) {
+        if (wanted != null && !wanted.contains(name)) {
+            return;
+        }
+        if (!out.isEmpty()) {
+            out.append("\r\n");
+        }
+        out.append("# ").append(title).append("\r\n");
+        fields.run();
+    }
+
+    private void field(String name, long value) {
+        out.append(name).append(':').append(value).append("\r\n");
+    }
+
+    private void field(String name, String value) {
+        out.append(name).append(':').append(value).append("\r\n");
+    }
+
+    private void field(String name, boolean value) {
+        field(name, value ? 1 : 0);
+    }
+
+    private void zeros(String... names) {
+        for (String name : names) {
+            field(name, 0);
+        }
+    }
+
+    private void bytes(String name, long bytes) {
+        field(name, bytes);
+        field(name + "_human", ReadableNumbers.human(bytes));
+    }
+
+    // ------------------------------------------------------------------ server
+
+    private void server() {
+        ServerConfig config = server.config;
+        long uptimeSeconds = (server.nowMillis() - server.startMillis) / 1000;
+        long hz = config.getLong("hz");
+        field("redis_version", RedisVersion.TEXT);
+        field("server_name", "vedette");
+        field("vedette_version", server.facts.vedetteVersion());
+        field("vertx_version", Platform.VERTX_VERSION);
+        field("java_version", Platform.JAVA_VERSION);
+        field("redis_git_sha1", "00000000");
+        field("redis_git_dirty", 0);
+        field("redis_build_id", Platform.buildId(server.facts.vedetteVersion()));
+        field("redis_mode", config.isSentinel() ? "sentinel" : "standalone");
+        field("os", Platform.OS);
+        field("arch_bits", 64);
+        field("monotonic_clock", "POSIX clock_gettime");
+        field("multiplexing_api", server.facts.transport());
+        field("atomicvar_api", "java-varhandle");
+        field("gcc_version", "0.0.0");
+        field("process_id", server.facts.pid());
+        boolean supervised = Set.of("systemd", "auto").contains(config.getString("supervised"))
+                && System.getenv("NOTIFY_SOCKET") != null;
+        field("process_supervised", supervised ? "systemd" : "no");
+        field("run_id", server.runId);
+        field("tcp_port", port(config));
+        field("server_time_usec", server.nowMillis() * 1000);
+        field("uptime_in_seconds", uptimeSeconds);
+        field("uptime_in_days", uptimeSeconds / 86_400);
+        field("hz", hz);
+        field("configured_hz", hz);
+        field("lru_clock", server.nowMillis() / 1000 & 0xffffff);
+        field("executable", server.facts.executable());
+        field("config_file", config.file() == null ? "" : config.file().toString());
+        field("io_threads_active", server.stats.ioThreadsActive ? 1 : 0);
+        if (!config.getString("availability-zone").isEmpty()) {
+            field("availability_zone", config.getString("availability-zone"));
+        }
+        field("warm_up", server.facts.warmUp().get());
+        long shutdownMillis = shutdown.millisecondsLeft();
+        if (shutdownMillis >= 0) {
+            field("shutdown_in_milliseconds", shutdownMillis);
+        }
+    }
+
+    private static long port(ServerConfig config) {
+        long port = config.getLong("port");
+        return port == 0 ? config.getLong("tls-port") : port;
+    }
+
+    // ------------------------------------------------------------------ clients
+
+    private void clients() {
+        long connected = 0;
+        long blocked = 0;
+        long withDeadline = 0;
+        long maxInput = 0;
+        long maxOutput = 0;
+        for (Session session : server.clients.all()) {
+            if (session.kind != Session.Kind.REPLICA) {
+                connected++;
+            }
+            Session.Wait wait = session.waiting;
+            blocked += session.postponed ? 1 : 0;
+            if (wait != null) {
+                blocked++;
+                withDeadline += wait.deadlineMillis() == Long.MAX_VALUE ? 0 : 1;
+            }
+            maxInput = Math.max(maxInput, session.connection().pendingInputBytes());
+            maxOutput = Math.max(
+                    maxOutput,
+                    session.connection().pendingOutputBytes()
+                            + session.replies().length());
+        }
+        field("connected_clients", connected);
+        field("cluster_connections", 0);
+        field("maxclients", server.config.getLong("maxclients"));
+        field("client_recent_max_input_buffer", maxInput);
+        field("client_recent_max_output_buffer", maxOutput);
+        field("blocked_clients", blocked);
+        field("tracking_clients", server.tracking.clients());
+        field("clients_in_timeout_table", withDeadline);
+    }
+
+    // ------------------------------------------------------------------ memory
+
+    private void memory() {
+        MemoryUse memory = server.memory;
+        MemoryMetrics metrics = MemoryMetrics.of(server);
+        bytes("used_memory", metrics.used());
+        bytes("used_memory_rss", metrics.resident());
+        bytes("used_memory_peak", metrics.peak());
+        field("used_memory_peak_perc", ReadableNumbers.fixed(metrics.peakPercent(), 2) + "%");
+        field("used_memory_overhead", metrics.overhead());
+        field("used_memory_startup", metrics.startup());
+        field("used_memory_dataset", metrics.dataset());
+        field("used_memory_dataset_perc", ReadableNumbers.fixed(metrics.datasetPercent(), 2) + "%");
+        field("allocator_allocated", metrics.allocated());
+        field("allocator_active", metrics.active());
+        field("allocator_resident", metrics.held());
+        bytes("total_system_memory", MemoryUse.systemBytes());
+        scripts();
+        bytes("maxmemory", server.settings.maxMemoryBytes);
+        field("maxmemory_policy", server.settings.maxMemoryPolicy);
+        field("allocator_frag_ratio", ReadableNumbers.fixed(metrics.gapRatio(), 2));
+        field("allocator_frag_bytes", metrics.gaps());
+        field("allocator_rss_ratio", ReadableNumbers.fixed(metrics.heldRatio(), 2));
+        field("allocator_rss_bytes", metrics.held() - metrics.active());
+        field("rss_overhead_ratio", ReadableNumbers.fixed(metrics.residentRatio(), 2));
+        field("rss_overhead_bytes", metrics.resident() - metrics.held());
+        field("mem_fragmentation_ratio", ReadableNumbers.fixed(metrics.fragmentationRatio(), 2));
+        field("mem_fragmentation_bytes", metrics.wasted());
+        field("mem_not_counted_for_evict", memory.notCountedBytes());
+        field("mem_replication_backlog", metrics.backlog());
+        field("mem_total_replication_buffers", metrics.backlog() + metrics.replicaBuffers());
+        field("mem_replication_retained", metrics.retained());
+        field("mem_clients_slaves", metrics.replicaBuffers());
+        field("mem_clients_normal", metrics.clients());
+        zeros("mem_cluster_links", "mem_aof_buffer");
+        field("mem_allocator", "jvm");
+        // The GC frees deleted values, so no lazy free is ever pending.
+        zeros("active_defrag_running", "lazyfree_pending_objects");
+        field("lazyfreed_objects", server.stats.lazyFreedObjects);
+    }
+
+    private void scripts() {
+        long eval = scripting.scriptMemoryBytes();
+        long functions = scripting.functionMemoryBytes();
+        field("used_memory_lua", eval);
+        field("used_memory_vm_eval", eval);
+        field("used_memory_lua_human", ReadableNumbers.human(eval));
+        field("used_memory_scripts_eval", scripting.scriptBytes());
+        field("number_of_cached_scripts", scripting.scriptCount());
+        field("number_of_functions", scripting.functionCount());
+        field("number_of_libraries", scripting.libraryCount());
+        field("used_memory_vm_functions", functions);
+        field("used_memory_vm_total", eval + functions);
+        field("used_memory_vm_total_human", ReadableNumbers.human(eval + functions));
+        field("used_memory_functions", scripting.functionBytes());
+        field("used_memory_scripts", scripting.scriptBytes() + scripting.functionBytes());
+        field("used_memory_scripts_human", ReadableNumbers.human(scripting.scriptBytes() + scripting.functionBytes()));
+    }
+
+    // ------------------------------------------------------------------ persistence
+
+    private void persistence() {
+        PersistenceState state = server.persistence;
+        long now = server.nowMillis();
+        field("loading", state.loading && !state.asyncLoading);
+        field("async_loading", state.asyncLoading);
+        snapshot(state);
+        field("rdb_changes_since_last_save", state.dirty);
+        field("rdb_bgsave_in_progress", state.isSnapshotInProgress());
+        field("rdb_last_save_time", state.lastSaveMillis / 1000);
+        field("rdb_last_bgsave_status", state.lastBgsaveFailed ? "err" : "ok");
+        field("rdb_last_bgsave_time_sec", state.lastBgsaveSeconds);
+        field(
+                "rdb_current_bgsave_time_sec",
+                state.isSnapshotInProgress() ? (now - state.snapshotStartMillis()) / 1000 : -1);
+        field("rdb_saves", state.saves);
+        field("rdb_last_cow_size", state.lastLeftBytes);
+        field("rdb_last_load_keys_expired", state.lastLoadKeysExpired);
+        field("rdb_last_load_keys_loaded", state.lastLoadKeysLoaded);
+        appendOnly();
+        zeros("module_fork_in_progress", "module_fork_last_cow_size");
+        appendOnlySizes();
+        if (state.loading || state.asyncLoading) {
+            loading(state, now);
+        }
+    }
+
+    /**
+     * Writes the progress of the current snapshot. The copy-on-write fields show memory that is retained only for the
+     * snapshot.
+     */
+    private void snapshot(PersistenceState state) {
+        long left = state.isSnapshotInProgress() ? server.keyspace.copyOnWriteBytes() : 0;
+        boolean toFile = state.bgsaveInProgress;
+        long processed = toFile ? state.saveKeysProcessed : state.streamKeysProcessed();
+        long total = toFile ? state.saveKeysTotal : state.streamKeysTotal();
+        field("current_cow_peak", left);
+        field("current_cow_size", left);
+        zeros("current_cow_size_age");
+        field("current_fork_perc", ReadableNumbers.fixed(total == 0 ? 0 : 100.0 * processed / total, 2));
+        field("current_save_keys_processed", processed);
+        field("current_save_keys_total", total);
+    }
+
+    private void appendOnly() {
+        AppendOnlyState state = server.appendOnly;
+        field("aof_enabled", state.enabled);
+        field("aof_rewrite_in_progress", state.rewriteInProgress);
+        field("aof_rewrite_scheduled", state.rewriteScheduled);
+        field("aof_last_rewrite_time_sec", state.lastRewriteSeconds);
+        field(
+                "aof_current_rewrite_time_sec",
+                state.rewriteInProgress ? (server.nowMillis() - state.rewriteStartMillis) / 1000 : -1);
+        field("aof_last_bgrewrite_status", state.lastRewriteFailed ? "err" : "ok");
+        field("aof_rewrites", state.rewrites);
+        field("aof_rewrites_consecutive_failures", state.consecutiveFailures);
+        field("aof_last_write_status", state.writeError == null ? "ok" : "err");
+        field("aof_last_cow_size", server.persistence.lastLeftBytes);
+    }
+
+    /** Writes the AOF sizes. As in Redis, they follow the other fields and appear only while the AOF is enabled. */
+    private void appendOnlySizes() {
+        AppendOnlyState state = server.appendOnly;
+        if (state.enabled) {
+            field("aof_current_size", state.currentBytes);
+            field("aof_base_size", state.rewrittenBytes);
+            field("aof_pending_rewrite", state.rewriteScheduled);
+            field("aof_buffer_length", state.waitingBytes);
+            zeros("aof_pending_bio_fsync");
+            field("aof_delayed_fsync", state.delayedSyncs);
+        }
+    }
+
+    private void loading(PersistenceState state, long now) {
+        long read = state.loadReadBytes;
+        long total = state.loadTotalBytes;
+        long elapsedSeconds = (now - state.loadStartMillis) / 1000;
+        field("loading_start_time", state.loadStartMillis / 1000);
+        field("loading_total_bytes", total);
+        field("loading_rdb_used_mem", state.loadUsedMemoryBytes);
+        field("loading_loaded_bytes", read);
+        field("loading_loaded_perc", ReadableNumbers.fixed(total == 0 ? 0 : 100.0 * read / total, 2));
+        field("loading_eta_seconds", elapsedSeconds == 0 ? 1 : elapsedSeconds * Math.max(1, total - read) / (read + 1));
+    }
+
+    // ------------------------------------------------------------------ stats
+
+    private void stats() {
+        ServerStats stats = server.stats;
+        ReplicationState replication = server.replication;
+        field("total_connections_received", stats.connectionsReceived);
+        field("total_commands_processed", stats.commandsProcessed);
+        field("instantaneous_ops_per_sec", stats.commandRate.perSecond());
+        field("total_net_input_bytes", stats.netInputBytes + stats.netReplicationInputBytes);
+        field("total_net_output_bytes", stats.netOutputBytes + stats.netReplicationOutputBytes);
+        field("total_net_repl_input_bytes", stats.netReplicationInputBytes);
+        field("total_net_repl_output_bytes", stats.netReplicationOutputBytes);
+        field("instantaneous_input_kbps", kilobytes(stats.inputRate.perSecond()));
+        field("instantaneous_output_kbps", kilobytes(stats.outputRate.perSecond()));
+        field("instantaneous_input_repl_kbps", kilobytes(stats.replicationInputRate.perSecond()));
+        field("instantaneous_output_repl_kbps", kilobytes(stats.replicationOutputRate.perSecond()));
+        field("rejected_connections", stats.rejectedConnections);
+        SyncCounts counts = replication.counts();
+        field("sync_full", counts.full());
+        field("sync_partial_ok", counts.partialOk());
+        field("sync_partial_err", counts.partialErr());
+        field("expired_keys", stats.expiredKeys);
+        field("expired_stale_perc", "0.00");
+        field("expired_time_cap_reached_count", stats.expiredTimeCapReached);
+        field("expire_cycle_cpu_milliseconds", stats.expireCycleNanos / 1_000_000);
+        field("evicted_keys", stats.evictedKeys);
+        field("evicted_clients", stats.evictedClients);
+        field("total_eviction_exceeded_time", stats.evictionExceededMillis);
+        field("current_eviction_exceeded_time", stats.currentEvictionExceededMillis(server.nowMillis()));
+        field("keyspace_hits", stats.keyspaceHits);
+        field("keyspace_misses", stats.keyspaceMisses);
+        field("pubsub_channels", server.pubSub.all(PubSub.Kind.CHANNEL).size());
+        field("pubsub_patterns", server.pubSub.all(PubSub.Kind.PATTERN).size());
+        field("pubsubshard_channels", server.pubSub.all(PubSub.Kind.SHARD).size());
+        zeros("latest_fork_usec");
+        field("total_forks", server.persistence.saves + server.appendOnly.rewrites); // threads replace Redis's forks
+        field("migrate_cached_sockets", server.otherServers.kept());
+        zeros(
+                "slave_expires_tracked_keys",
+                "active_defrag_hits",
+                "active_defrag_misses",
+                "active_defrag_key_hits",
+                "active_defrag_key_misses",
+                "total_active_defrag_time",
+                "current_active_defrag_time");
+        field("tracking_total_keys", server.tracking.keys());
+        field("tracking_total_items", server.tracking.items());
+        field("tracking_total_prefixes", server.tracking.prefixes());
+        field("unexpected_error_replies", stats.unexpectedErrorReplies);
+        field("total_error_replies", stats.totalErrorReplies);
+        field("dump_payload_sanitizations", stats.dumpPayloadSanitizations);
+        field("total_reads_processed", stats.totalReadsProcessed);
+        field("total_writes_processed", stats.totalWritesProcessed);
+        field("io_threaded_reads_processed", stats.ioThreadedReads);
+        field("io_threaded_writes_processed", stats.ioThreadedWrites);
+        zeros("reply_buffer_shrinks", "reply_buffer_expands");
+        field("slowlog_length", server.slowLog.size());
+        for (SlowLog.Slow latest : server.slowLog.newest(1)) {
+            field("slowlog_last_id", latest.id());
+            field("slowlog_last_usec", latest.micros());
+        }
+    }
+
+    private static String kilobytes(long bytesPerSecond) {
+        return ReadableNumbers.fixed(bytesPerSecond / 1024.0, 2);
+    }
+
+    // ------------------------------------------------------------------ replication
+
+    private void replication() {
+        roles.checkMasterLink();
+        ReplicationState state = server.replication;
+        long offset = server.changes.offset();
+        field("role", state.isReplica() ? "slave" : "master");
+        if (state.isReplica()) {
+            masterLink(state, offset);
+        }
+        replicas(state);
+        field("master_failover_state", state.failoverState);
+        field("master_replid", state.replid());
+        field("master_replid2", state.replid2());
+        field("master_repl_offset", offset);
+        field("second_repl_offset", state.secondOffset());
+        boolean backlog = state.backlog.active();
+        long first = backlog ? state.backlog.firstByteOffset() : 0;
+        field("repl_backlog_active", backlog);
+        field("repl_backlog_size", server.config.getLong("repl-backlog-size"));
+        field("repl_backlog_first_byte_offset", first);
+        field("repl_backlog_histlen", backlog ? Math.max(0, offset - first + 1) : 0);
+        if (state.lostFiles() > 0) {
+            field("lost_writes", state.lostWrites());
+            field("lost_writes_files", state.lostFiles());
+            field("lost_writes_last_file", state.lastLostFile());
+        }
+    }
+
+    private void masterLink(ReplicationState state, long offset) {
+        long now = server.nowMillis();
+        boolean up = state.link == LinkState.CONNECTED;
+        field("master_host", String.valueOf(state.masterHost()));
+        field("master_port", state.masterPort());
+        field("master_link_status", up ? "up" : "down");
+        field("master_last_io_seconds_ago", up ? secondsSince(state.lastIoMillis, now) : -1);
+        field("master_sync_in_progress", state.link == LinkState.SYNC);
+        field("slave_read_repl_offset", state.isEmptied() ? 1 : Math.max(state.readOffset, offset));
+        field("slave_repl_offset", state.isEmptied() ? 1 : offset);
+        if (state.link == LinkState.SYNC) {
+            long total = state.syncTotalBytes;
+            long read = state.syncReadBytes;
+            field("master_sync_total_bytes", total);
+            field("master_sync_read_bytes", read);
+            field("master_sync_left_bytes", total - read);
+            field("master_sync_perc", ReadableNumbers.fixed(total == 0 ? 0 : 100.0 * read / total, 2));
+            field("master_sync_last_io_seconds_ago", secondsSince(state.lastIoMillis, now));
+        }
+        if (!up) {
+            field(
+                    "master_link_down_since_seconds",
+                    state.linkDownSinceMillis == 0 ? -1 : secondsSince(state.linkDownSinceMillis, now));
+        }
+        // Every Sentinel implementation skips a replica with priority 0.
+        field("slave_priority", state.rejectedCommand == null ? server.config.getLong("replica-priority") : 0);
+        field("slave_read_only", server.settings.replicaReadOnly);
+        field("replica_announced", server.config.getBool("replica-announced"));
+        if (state.rejectedCommand != null) {
+            field("replica_apply_failed", true);
+            field("replica_apply_failed_command", state.rejectedCommand);
+        }
+    }
+
+    private void replicas(ReplicationState state) {
+        long now = server.nowMillis();
+        field("connected_slaves", state.replicas().size());
+        if (server.settings.minReplicasToWrite > 0 && server.settings.minReplicasMaxLagMillis > 0) {
+            field("min_slaves_good_slaves", state.goodReplicas(now, server.settings.minReplicasMaxLagMillis));
+        }
+        int number = 0;
+        for (ReplicaProgress replica : state.replicas().values()) {
+            boolean online = replica.status() == ReplicaStatus.ONLINE;
+            out.append("slave").append(number++);
+            out.append(":ip=").append(replica.host());
+            out.append(",port=").append(replica.port());
+            out.append(",state=").append(replica.status().name().toLowerCase(Locale.ROOT));
+            out.append(",offset=").append(replica.ackOffset());
+            out.append(",lag=").append(online ? secondsSince(replica.ackMillis(), now) : 0);
+            out.append("\r\n");
+        }
+    }
+
+    private static long secondsSince(long millis, long nowMillis) {
+        return Math.max(0, nowMillis / 1000 - millis / 1000);
+    }
+
+    // ------------------------------------------------------------------ cpu
+
+    private void cpu() {
+        Platform.CpuTimes process = Platform.processCpu();
+        Platform.CpuTimes thread = Platform.threadCpu();
+        field("used_cpu_sys", seconds(process.systemTicks()));
+        field("used_cpu_user", seconds(process.userTicks()));
+        field("used_cpu_sys_children", seconds(process.childSystemTicks()));
+        field("used_cpu_user_children", seconds(process.childUserTicks()));
+        field("used_cpu_sys_main_thread", seconds(thread.systemTicks()));
+        field("used_cpu_user_main_thread", seconds(thread.userTicks()));
+    }
+
+    private static String seconds(long ticks) {
+        return ReadableNumbers.fixed(ticks / 100.0, 6);
+    }
+
+    // ------------------------------------------------------------------ commands and errors
+
+    private void commandStats() {
+        for (Command command : server.commands.allRunnable()) {
+            Command.Stats stats = command.stats;
+            if (stats.calls != 0 || stats.failed != 0 || stats.rejected != 0) {
+                out.append("cmdstat_").append(safe(command.fullName()));
+                out.append(":calls=").append(stats.calls);
+                out.append(",usec=").append(stats.microseconds);
+                out.append(",usec_per_call=");
+                out.append(ReadableNumbers.fixed(stats.calls == 0 ? 0 : (double) stats.microseconds / stats.calls, 2));
+                out.append(",rejected_calls=").append(stats.rejected);
+                out.append(",failed_calls=").append(stats.failed);
+                out.append("\r\n");
+            }
+        }
+    }
+
+    private void errorStats() {
+        server.stats.errors.forEach((code, count) -> out.append("errorstat_")
+                .append(safe(code))
+                .append(":count=")
+                .append(count)
+                .append("\r\n"));
+    }
+
+    private void latencyStats() {
+        if (!server.settings.latencyTracking) {
+            return;
+        }
+        List<Double> percentiles = server.config.latencyPercentiles();
+        for (Command command : server.commands.allRunnable()) {
+            LatencyHistogram histogram = command.stats.latency;
+            if (histogram != null) {
+                out.append("latency_percentiles_usec_").append(safe(command.fullName()));
+                char separator = ':';
+                for (double percentile : percentiles) {
+                    out.append(separator)
+                            .append('p')
+                            .append(ReadableNumbers.shortest(percentile))
+                            .append('=');
+                    out.append(ReadableNumbers.fixed(histogram.percentileNanos(percentile) / 1000.0, 3));
+                    separator = ',';
+                }
+                out.append(percentiles.isEmpty() ? ":\r\n" : "\r\n");
+            }
+        }
+    }
+
+    /** Replaces INFO's field and line separators in a name with underscores. */
+    private static String safe(String name) {
+        return name.replace('#', '_').replace(':', '_').replace('\n', '_').replace('\r', '_');
+    }
+
+    // ------------------------------------------------------------------ keyspace
+
+    private static final int TTL_SAMPLES = 24;
+
+    private void keyspace() {
+        for (int i = 0; i < server.keyspace.databaseCount(); i++) {
+            Database database = server.keyspace.database(i);
+            if (database.size() > 0) {
+                out.append("db").append(i);
+                out.append(":keys=").append(database.size());
+                out.append(",expires=").append(database.ttlCount());
+                out.append(",avg_ttl=").append(averageTtlMillis(database));
+                out.append("\r\n");
+            }
+        }
+    }
+
+    /** Estimates the average TTL from a few adjacent entries at a random position. */
+    private static long averageTtlMillis(Database database) {
+        long now = database.keyspace().nowMillis();
+        LongSummaryStatistics left = new LongSummaryStatistics();
+        database.sample(
+                ThreadLocalRandom.current(),
+                TTL_SAMPLES,
+                true,
+                entry -> left.accept(Math.max(0, Entries.expireAt(entry) - now)));
+        return (long) left.getAverage();
+    }
+}

@@ -1,0 +1,209 @@
+package dev.vedette.store.family.server;
+
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.ADMIN;
+import static dev.vedette.store.command.CommandFlag.LOADING;
+import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
+import static dev.vedette.store.command.CommandFlag.STALE;
+
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Help;
+import dev.vedette.store.command.LatencyHistogram;
+import dev.vedette.store.command.LatencyMonitor;
+import dev.vedette.store.session.Replies;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** LATENCY and its subcommands. */
+public final class LatencyCommands {
+
+    private static final String GROUP = "server";
+    private static final String NONDETERMINISTIC = "nondeterministic_output";
+    private static final String ALL_NODES = "request_policy:all_nodes";
+    private static final String ALL_SUCCEEDED = "response_policy:all_succeeded";
+    private static final String SPECIAL = "response_policy:special";
+
+    public static final List<Command> FAMILY = List.of(latency());
+
+    private LatencyCommands() {}
+
+    private static Command sub(String name, String summary, String since, int arity, Command.Handler handler) {
+        return command(name, summary).since(since).group(GROUP).arity(arity).runs(handler);
+    }
+
+    private static Command latency() {
+        String since = "2.8.13";
+        return command("latency", "Reports latency spikes and command latencies. See the subcommands.")
+                .since(since)
+                .complexity("Depends on the subcommand.")
+                .group(GROUP)
+                .arity(-2)
+                .sub(
+                        latencySub(
+                                "doctor",
+                                "Analyzes the latency spikes and suggests remedies.",
+                                since,
+                                2,
+                                LatencyCommands::latencyDoctor),
+                        latencySub(
+                                "graph",
+                                "Draws an event's latency spikes as an ASCII chart.",
+                                since,
+                                3,
+                                LatencyCommands::latencyGraph),
+                        latencySub(
+                                        "histogram",
+                                        "Returns latency histograms of commands.",
+                                        "7.0.0",
+                                        -2,
+                                        LatencyCommands::histogram)
+                                .complexity("O(N) for N commands shown."),
+                        latencySub(
+                                "history",
+                                "Lists an event's latency spikes.",
+                                since,
+                                3,
+                                LatencyCommands::latencyHistory),
+                        latencySub(
+                                "latest",
+                                "Returns each event's latest and highest latency spike.",
+                                since,
+                                2,
+                                LatencyCommands::latest),
+                        sub("reset", "Clears the recorded latency spikes.", since, -2, LatencyCommands::latencyReset)
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE)
+                                .tips(ALL_NODES, ALL_SUCCEEDED),
+                        Help.of(
+                                "latency",
+                                since,
+                                "DOCTOR",
+                                "    Analyze the latency spikes and suggest remedies.",
+                                "GRAPH <event>",
+                                "    Draw an event's latency spikes as an ASCII chart.",
+                                "HISTORY <event>",
+                                "    List an event's latency spikes with their timestamps.",
+                                "LATEST",
+                                "    Show the latest and highest latency spike of each event.",
+                                "RESET [<event> ...]",
+                                "    Clear the given events, or all events if none is given.",
+                                "HISTOGRAM [<command> ...]",
+                                "    Show a latency histogram for each command."));
+    }
+
+    private static Command latencySub(String name, String summary, String since, int arity, Command.Handler handler) {
+        return sub(name, summary, since, arity, handler)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE)
+                .tips(NONDETERMINISTIC, ALL_NODES, SPECIAL);
+    }
+
+    private static void latest(Call call) {
+        Map<String, LatencyMonitor.Event> events = call.server.latency.events();
+        call.out().array(events.size());
+        events.forEach((name, event) -> {
+            call.out().array(4);
+            call.out().bulk(name);
+            call.out().integer(event.latest().timeSeconds());
+            call.out().integer(event.latest().millis());
+            call.out().integer(event.maxMillis());
+        });
+    }
+
+    private static void latencyHistory(Call call) {
+        LatencyMonitor.Event event = call.server.latency.event(call.args().text(2));
+        List<LatencyMonitor.Sample> samples = event == null ? List.of() : event.samples();
+        call.out().array(samples.size());
+        for (LatencyMonitor.Sample sample : samples) {
+            call.out().array(2);
+            call.out().integer(sample.timeSeconds());
+            call.out().integer(sample.millis());
+        }
+    }
+
+    private static void latencyReset(Call call) {
+        int count = 0;
+        if (call.argc() == 2) {
+            count = call.server.latency.reset();
+        }
+        for (int i = 2; i < call.argc(); i++) {
+            count += call.server.latency.reset(call.args().text(i)) ? 1 : 0;
+        }
+        call.out().integer(count);
+    }
+
+    private static void latencyGraph(Call call) {
+        String name = call.args().text(2);
+        LatencyMonitor.Event event = call.server.latency.event(name);
+        if (event == null) {
+            call.fail("ERR No samples available for event '" + name + "'");
+            return;
+        }
+        text(call, LatencyReport.graph(name, event, call.nowMillis() / 1000));
+    }
+
+    private static void latencyDoctor(Call call) {
+        text(call, LatencyReport.advice(call.server));
+    }
+
+    private static void text(Call call, String text) {
+        call.out().verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void histogram(Call call) {
+        int mark = call.out().open();
+        int shown = 0;
+        if (call.argc() == 2) {
+            for (Command command : call.server.commands.all()) {
+                shown += histograms(call.out(), command);
+            }
+        }
+        for (int i = 2; i < call.argc(); i++) {
+            Command command = call.server.commands.get(call.args().text(i));
+            shown += command == null ? 0 : histograms(call.out(), command);
+        }
+        call.out().closeMap(mark, shown);
+    }
+
+    /**
+     * Writes the histograms of a command and its subcommands, skipping those without samples. Returns the number
+     * written.
+     */
+    private static int histograms(Replies out, Command command) {
+        int shown = 0;
+        LatencyHistogram histogram = command.stats.latency;
+        if (histogram != null) {
+            out.bulk(command.fullName());
+            histogram(out, histogram);
+            shown++;
+        }
+        for (Command sub : command.subcommands().values()) {
+            shown += histograms(out, sub);
+        }
+        return shown;
+    }
+
+    private static void histogram(Replies out, LatencyHistogram histogram) {
+        out.map(2);
+        out.bulk("calls");
+        out.integer(histogram.count());
+        out.bulk("histogram_usec");
+        int mark = out.open();
+        int pairs = 0;
+        long counted = 0;
+        long before = 0;
+        for (long nanos = 1024; counted < histogram.count(); nanos *= 2) {
+            // As in Redis, each bucket extends to the end of the histogram cell that starts at the power of two.
+            long end = nanos + nanos / 128 - 1;
+            long more = histogram.countBetween(before, end);
+            before = end;
+            if (more > 0) {
+                counted += more;
+                out.integer(end / 1000);
+                out.integer(counted);
+                pairs++;
+            }
+        }
+        out.closeMap(mark, pairs);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.vedette.store.family.server;
+
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.ADMIN;
+import static dev.vedette.store.command.CommandFlag.LOADING;
+import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
+import static dev.vedette.store.command.CommandFlag.STALE;
+
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.session.Session;
+import java.util.List;
+
+/** The MONITOR command. {@link CommandObserver} sends the executed commands to the monitors. */
+public final class MonitorCommands {
+
+    private static final String GROUP = "server";
+
+    public static final List<Command> FAMILY = List.of(monitor());
+
+    private MonitorCommands() {}
+
+    private static Command monitor() {
+        return command("monitor", "Streams the commands that the server executes.")
+                .since("1.0.0")
+                .complexity("")
+                .group(GROUP)
+                .arity(1)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE)
+                .runs(MonitorCommands::beginMonitor);
+    }
+
+    private static void beginMonitor(Call call) {
+        Session session = call.session();
+        if (call.inTransaction()) {
+            call.fail("ERR MONITOR isn't allowed for DENY BLOCKING client");
+            return;
+        }
+        // As in Redis, a client that is already a monitor or a replica gets no reply.
+        if (session.kind == Session.Kind.NORMAL && call.server.monitors.add(session)) {
+            session.monitor = true;
+            call.out().ok();
+        }
+    }
+}

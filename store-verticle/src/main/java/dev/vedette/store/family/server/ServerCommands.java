@@ -1,0 +1,190 @@
+package dev.vedette.store.family.server;
+
+import static dev.vedette.store.command.AclCategory.DANGEROUS;
+import static dev.vedette.store.command.AclCategory.KEYSPACE;
+import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.command.CommandFlag.FAST;
+import static dev.vedette.store.command.CommandFlag.LOADING;
+import static dev.vedette.store.command.CommandFlag.READONLY;
+import static dev.vedette.store.command.CommandFlag.STALE;
+import static dev.vedette.store.command.CommandFlag.WRITE;
+
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Errors;
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.wire.resp.RedisVersion;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+
+/** DBSIZE, FLUSHDB, FLUSHALL, SWAPDB, TIME and LOLWUT. */
+public final class ServerCommands {
+
+    private static final String GROUP = "server";
+
+    private final Runnable afterFlushAll;
+
+    /** Creates the commands. {@code afterFlushAll} runs after FLUSHALL has emptied all databases. */
+    public ServerCommands(Runnable afterFlushAll) {
+        this.afterFlushAll = afterFlushAll;
+    }
+
+    /** Returns the command declarations. */
+    public List<Command> family() {
+        return List.of(
+                command("dbsize", "Counts the keys of the selected database.")
+                        .since("1.0.0")
+                        .group(GROUP)
+                        .arity(1)
+                        .flags(READONLY, FAST)
+                        .acl(KEYSPACE)
+                        .tips("request_policy:all_shards", "response_policy:agg_sum")
+                        .runs(call -> call.out().integer(call.db().size())),
+                command("flushdb", "Empties the selected database.")
+                        .since("1.0.0")
+                        .complexity("O(N) for N keys in the database.")
+                        .group(GROUP)
+                        .arity(-1)
+                        .flags(WRITE)
+                        .acl(KEYSPACE, DANGEROUS)
+                        .tips("request_policy:all_shards", "response_policy:all_succeeded")
+                        .runs(ServerCommands::flushDb),
+                command("flushall", "Empties every database.")
+                        .since("1.0.0")
+                        .complexity("O(N) for N keys in all databases.")
+                        .group(GROUP)
+                        .arity(-1)
+                        .flags(WRITE)
+                        .acl(KEYSPACE, DANGEROUS)
+                        .tips("request_policy:all_shards", "response_policy:all_succeeded")
+                        .runs(this::flushAll),
+                command("swapdb", "Swaps the contents of two databases.")
+                        .since("4.0.0")
+                        .complexity("O(N) for N clients that watch or are blocked on keys of either database.")
+                        .group(GROUP)
+                        .arity(3)
+                        .flags(WRITE, FAST)
+                        .acl(KEYSPACE, DANGEROUS)
+                        .runs(ServerCommands::swapDb),
+                command("time", "Returns the server's current Unix time.")
+                        .since("2.6.0")
+                        .group(GROUP)
+                        .arity(1)
+                        .flags(LOADING, STALE, FAST)
+                        .tips("nondeterministic_output")
+                        .runs(ServerCommands::time),
+                command("lolwut", "Draws a picture and shows the version.")
+                        .since("5.0.0")
+                        .complexity("")
+                        .group(GROUP)
+                        .arity(-1)
+                        .flags(READONLY, FAST)
+                        .runs(ServerCommands::lolwut));
+    }
+
+    // ------------------------------------------------------------------ FLUSHDB, FLUSHALL and SWAPDB
+
+    private static void flushDb(Call call) {
+        if (rejectInvalidFlushMode(call)) {
+            return;
+        }
+        call.addChanges(empty(call, call.db()));
+        call.propagateAlways();
+        call.out().ok();
+    }
+
+    private void flushAll(Call call) {
+        if (rejectInvalidFlushMode(call)) {
+            return;
+        }
+        for (int i = 0; i < call.server.keyspace.databaseCount(); i++) {
+            call.server.persistence.dirty += empty(call, call.db(i)); // count before the save below
+        }
+        call.propagateAlways();
+        afterFlushAll.run();
+        call.out().ok();
+    }
+
+    /**
+     * Validates the SYNC or ASYNC option and replies with an error if it is invalid. The mode only affects INFO's
+     * counters, because a flush never frees entries one by one.
+     */
+    private static boolean rejectInvalidFlushMode(Call call) {
+        boolean valid = call.argc() == 1
+                || call.argc() == 2 && (call.args().is(1, "sync") || call.args().is(1, "async"));
+        if (!valid) {
+            call.fail(Errors.SYNTAX);
+        }
+        return !valid;
+    }
+
+    private static long empty(Call call, Database database) {
+        long removed = database.size();
+        boolean lazily = call.argc() == 1
+                ? call.server.settings.lazyfreeLazyUserFlush
+                : call.args().is(1, "async");
+        call.server.stats.lazyFreedObjects += lazily ? removed : 0;
+        call.server.keyChanges.emptied(database);
+        database.clear();
+        return removed;
+    }
+
+    private static void swapDb(Call call) {
+        int a = databaseArg(call, 1, "ERR invalid first DB index");
+        int b = call.failed() ? 0 : databaseArg(call, 2, "ERR invalid second DB index");
+        if (call.failed()) {
+            return;
+        }
+        int count = call.server.keyspace.databaseCount();
+        if (a < 0 || b < 0 || a >= count || b >= count) {
+            call.fail("ERR DB index is out of range");
+            return;
+        }
+        if (a != b) {
+            call.server.watches.databaseChanged(call.db(a), call.db(b));
+            call.server.watches.databaseChanged(call.db(b), call.db(a));
+            call.server.keyspace.swap(a, b);
+            call.server.keyWaits.databaseChanged(a);
+            call.server.keyWaits.databaseChanged(b);
+        }
+        call.addChanges(1);
+        call.out().ok();
+    }
+
+    private static int databaseArg(Call call, int arg, String error) {
+        return (int) call.integerArg(arg, Integer.MIN_VALUE, Integer.MAX_VALUE, error);
+    }
+
+    // ------------------------------------------------------------------ TIME and LOLWUT
+
+    private static void time(Call call) {
+        Instant now = Instant.now();
+        call.out().array(2);
+        call.out().bulkInteger(now.getEpochSecond());
+        call.out().bulkInteger(now.getNano() / 1000);
+    }
+
+    private static void lolwut(Call call) {
+        String text = Vedette.PICTURE + "\nRedis ver. " + RedisVersion.TEXT + "\n";
+        call.out().verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** LOLWUT's picture: a vedette, the mounted sentry that the project is named after. */
+    private static final class Vedette {
+        static final String PICTURE = """
+                                 |>
+                                 |
+                          ___    |
+                         (o_o)   |
+                     ,   /|_|\\__/|
+                  __/ \\__/ |  \\  |
+                 /  `      | _/--'---.
+                (_,--.     |/         )~~
+                      \\              /
+                       |  |-----|  |
+                       |  |     |  |
+                _______|__|_____|__|_______
+                """;
+    }
+}

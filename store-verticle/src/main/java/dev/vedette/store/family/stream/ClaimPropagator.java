@@ -1,0 +1,87 @@
+package dev.vedette.store.family.stream;
+
+import dev.vedette.store.command.Call;
+import dev.vedette.store.keyspace.value.StreamConsumer;
+import dev.vedette.store.keyspace.value.StreamGroup;
+import dev.vedette.store.keyspace.value.StreamId;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Propagates a consumer group's deliveries to replicas and the AOF: each pending entry's owner, delivery time and
+ * delivery count, and the group's last delivered ID.
+ */
+final class ClaimPropagator {
+
+    private static final byte[] XCLAIM = word("XCLAIM");
+    private static final byte[] XGROUP = word("XGROUP");
+    private static final byte[] SETID = word("SETID");
+    private static final byte[] CREATECONSUMER = word("CREATECONSUMER");
+    private static final byte[] ENTRIESREAD = word("ENTRIESREAD");
+    private static final byte[] TIME = word("TIME");
+    private static final byte[] RETRYCOUNT = word("RETRYCOUNT");
+    private static final byte[] FORCE = word("FORCE");
+    private static final byte[] JUSTID = word("JUSTID");
+    private static final byte[] LASTID = word("LASTID");
+    private static final int CLAIM_WORDS = 14;
+    private static final int SETID_WORDS = 7;
+    private static final int CREATE_WORDS = 5;
+
+    private final Call call;
+    private final byte[] key;
+    private final StreamGroup group;
+
+    ClaimPropagator(Call call, byte[] key, StreamGroup group) {
+        this.call = call;
+        this.key = key;
+        this.group = group;
+    }
+
+    private static byte[] word(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Propagates the state of the pending entry at position {@code place} as an XCLAIM. */
+    void claim(StreamId id, long place) {
+        StreamConsumer owner = group.owner(place);
+        if (owner == null) {
+            throw new IllegalStateException("pending entry has no owner");
+        }
+        call.propagateWords(CLAIM_WORDS);
+        call.word(XCLAIM);
+        call.word(key);
+        call.word(group.name());
+        call.word(owner.name());
+        call.wordInteger(0);
+        call.word(EntryReplies.word(id));
+        call.word(TIME);
+        call.wordInteger(group.deliveredAtMillis(place));
+        call.word(RETRYCOUNT);
+        call.wordInteger(group.deliveries(place));
+        call.word(FORCE);
+        call.word(JUSTID);
+        call.word(LASTID);
+        call.word(EntryReplies.word(group.lastId()));
+    }
+
+    /** Propagates the group's last delivered ID as XGROUP SETID. Used when no XCLAIM carries it. */
+    void lastId() {
+        call.propagateWords(SETID_WORDS);
+        call.word(XGROUP);
+        call.word(SETID);
+        call.word(key);
+        call.word(group.name());
+        call.word(EntryReplies.word(group.lastId()));
+        call.word(ENTRIESREAD);
+        call.wordInteger(group.entriesRead());
+    }
+
+    /** Propagates XGROUP CREATECONSUMER. Used when no XCLAIM will create the consumer. */
+    void consumer(byte[] name) {
+        call.propagateWords(CREATE_WORDS);
+        call.word(XGROUP);
+        call.word(CREATECONSUMER);
+        call.word(key);
+        call.word(group.name());
+        call.word(name);
+    }
+}

@@ -1,0 +1,283 @@
+package dev.vedette.store.load;
+
+import static java.lang.System.Logger.Level.INFO;
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.vedette.store.appendonly.StoredFiles;
+import dev.vedette.store.appendonly.StoredPosition;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.connection.FileFeed;
+import dev.vedette.store.role.TailRecovery;
+import dev.vedette.store.snapshot.DumpLoader;
+import dev.vedette.store.snapshot.SnapshotEnvironment;
+import dev.vedette.wire.file.FileErrors;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Loads the AOF: an RDB base through the {@link DumpLoader}, commands through {@link FileReplay}. Runs on the event loop. */
+public final class AppendOnlyLoad {
+
+    public sealed interface Outcome {
+        /**
+         * @param point the verified replication position, or null
+         * @param recent the last bytes of the stream, to seed the backlog
+         * @param database the database that is selected at the end of the files
+         */
+        @SuppressWarnings("ArrayRecordComponent") // never compared
+        record Loaded(StoredFiles files, StoredPosition.@Nullable Point point, byte[] recent, int database)
+                implements Outcome {}
+
+        /** There is no AOF. */
+        record Nothing() implements Outcome {}
+
+        /** The reason has been logged. */
+        record Failed(String reason) implements Outcome {}
+    }
+
+    private static final int RECENT_BYTES_MAX = 16 << 20;
+    private static final byte[] NONE = {};
+
+    private final ServerState server;
+    private final Dispatcher dispatcher;
+    private final DumpLoader loader;
+    private final SnapshotEnvironment environment;
+    private final Consumer<Outcome> done;
+
+    private final Deque<StoredFiles.Part> remaining = new ArrayDeque<>();
+    private @Nullable StoredFiles files;
+    private @Nullable OtherServers toReplicas;
+    private int tailBytes;
+    private int database;
+    private boolean staleKeysInBase;
+    private boolean skippedCommands;
+    private final long startNanos = System.nanoTime();
+    private long partStartNanos;
+    private long loadedBytes;
+
+    /** @param done receives the outcome on the event loop */
+    public AppendOnlyLoad(
+            ServerState server,
+            Dispatcher dispatcher,
+            DumpLoader loader,
+            SnapshotEnvironment environment,
+            Consumer<Outcome> done) {
+        this.server = server;
+        this.dispatcher = dispatcher;
+        this.loader = loader;
+        this.environment = environment;
+        this.done = done;
+    }
+
+    private void log(System.Logger.Level level, String text) {
+        server.log.log(level, text);
+    }
+
+    /** Starts the load at server start-up. With {@code aof-recover-tail}, a master also queries its former replicas. */
+    public void startWithRecovery(OtherServers replicas) {
+        toReplicas = server.config.master() == null && server.config.getBool("aof-recover-tail") ? replicas : null;
+        start();
+    }
+
+    void start() {
+        loader.announce();
+        Path directory = server.config.getPath("appenddirname");
+        Path old = server.config.getPath("appendfilename");
+        String name = server.config.getString("appendfilename");
+        environment.workers().execute(() -> {
+            try {
+                StoredFiles found = StoredFiles.in(directory, name, old, environment.log());
+                environment.loop().execute(() -> found(found));
+            } catch (IOException e) {
+                StoredFiles.explain(e, environment.log());
+                environment.loop().execute(() -> end(new Outcome.Failed(FileErrors.describe(e))));
+            }
+        });
+    }
+
+    private void found(StoredFiles found) {
+        files = found;
+        remaining.addAll(found.parts());
+        if (remaining.isEmpty()) {
+            end(new Outcome.Nothing());
+            return;
+        }
+        server.deleteAllKeys();
+        server.persistence.setFunctionLibraries(List.of());
+        server.changes.mute(true);
+        loadNextPart();
+    }
+
+    private StoredFiles files() {
+        return Objects.requireNonNull(files, "the files have not been found yet");
+    }
+
+    private void end(Outcome outcome) {
+        server.changes.mute(false);
+        server.persistence.loading = false;
+        done.accept(outcome);
+    }
+
+    // ------------------------------------------------------------------ the files
+
+    private void loadNextPart() {
+        StoredFiles.Part part = remaining.peek();
+        if (part == null) {
+            log(INFO, "DB loaded from append only file: " + secondsSince(startNanos));
+            recoverTail();
+            return;
+        }
+        partStartNanos = System.nanoTime();
+        if (part.isDump()) {
+            loadDump(part);
+        } else {
+            replay(part, 0);
+        }
+    }
+
+    private static String secondsSince(long nanos) {
+        return String.format(Locale.ROOT, "%.3f seconds", (System.nanoTime() - nanos) / 1e9);
+    }
+
+    private void partLoaded(StoredFiles.Part part) {
+        log(
+                INFO,
+                "DB loaded from " + (part.isBase() ? "base" : "incr") + " file " + part.name() + ": "
+                        + secondsSince(partStartNanos));
+        remaining.remove();
+        loadedBytes += part.bytes();
+        loadNextPart();
+    }
+
+    private void loadDump(StoredFiles.Part part) {
+        log(
+                INFO,
+                part.isOldStyle()
+                        ? "Reading RDB preamble from AOF file..."
+                        : "Reading RDB base file on AOF loading...");
+        loader.file(part.file(), DumpLoader.Purpose.APPEND_ONLY_BASE, outcome -> {
+            loader.announce();
+            if (!(outcome instanceof DumpLoader.Outcome.Loaded(var dump))) {
+                String text = part.isOldStyle()
+                        ? "Error reading the RDB preamble of the AOF file " + part.name() + ", AOF loading aborted"
+                        : "Error reading the RDB base file " + part.name() + ", AOF loading aborted";
+                log(WARNING, text);
+                end(new Outcome.Failed(text));
+                return;
+            }
+            loader.adopt(dump, server.keyspace);
+            staleKeysInBase = !dump.isAofBase() && dump.hasExpiredKeys();
+            if (dump.bytes() < part.bytes()) {
+                log(INFO, "Reading the remaining AOF tail...");
+            }
+            replay(part, dump.bytes());
+        });
+    }
+
+    private void replay(StoredFiles.Part part, long from) {
+        if (part.bytes() == from) {
+            partLoaded(part);
+        } else {
+            replay(part, from, 0, loadedBytes, () -> partLoaded(part));
+        }
+    }
+
+    private void replay(StoredFiles.Part part, long from, int firstDatabase, long bytesBefore, Runnable then) {
+        FileFeed feed = new FileFeed(server, dispatcher, part.name(), from, staleKeysInBase);
+        feed.select(firstDatabase);
+        new FileReplay(server, dispatcher, environment, files(), part, feed, bytesBefore, failure -> {
+                    if (failure != null) {
+                        end(new Outcome.Failed(failure));
+                        return;
+                    }
+                    database = feed.database();
+                    skippedCommands |= feed.hasSkippedCommands();
+                    then.run();
+                })
+                .start();
+    }
+
+    // ------------------------------------------------------------------ the replication position
+
+    private void recoverTail() {
+        StoredPosition position = files().position();
+        StoredPosition.TailRequest request = position == null ? null : position.tailRequest();
+        if (toReplicas == null || position == null || request == null) {
+            loaded();
+        } else {
+            new TailRecovery(server, toReplicas, request, tail -> appendTail(position, tail)).start();
+        }
+    }
+
+    /** Appends the tail to the file and replays it from there, so that the file stays a copy of the stream. */
+    private void appendTail(StoredPosition position, byte[] tail) {
+        StoredFiles stored = files();
+        long from = stored.lastBytes();
+        environment.workers().execute(() -> {
+            try {
+                byte[] missing = position.verifyTail(tail);
+                if (missing != null && missing.length > 0) {
+                    stored.appendToLast(missing);
+                }
+            } catch (IOException e) {
+                log(WARNING, "Could not append the recovered tail to the AOF: " + FileErrors.describe(e));
+            }
+            environment.loop().execute(() -> replayTail(from));
+        });
+    }
+
+    private void replayTail(long from) {
+        tailBytes = (int) (files().lastBytes() - from);
+        if (tailBytes == 0) {
+            loaded();
+            return;
+        }
+        StoredFiles.Part last = files().parts().getLast();
+        replay(last, from, database, loadedBytes - last.bytes(), () -> {
+            log(WARNING, "Recovered the last " + tailBytes + " bytes of the append-only file from a replica.");
+            loaded();
+        });
+    }
+
+    private void loaded() {
+        StoredPosition position = files().position();
+        StoredPosition.Point point = position == null || skippedCommands ? null : position.point();
+        if (point != null) {
+            readRecent(point, recent -> end(new Outcome.Loaded(files(), point, recent, database)));
+            return;
+        }
+        if (files().claimsPosition() && !server.appendOnly.reloading) {
+            log(
+                    WARNING,
+                    "The AOF does not match its stored replication position: it was edited, or cut short by a power"
+                            + " loss. Replication will use a full sync.");
+        }
+        end(new Outcome.Loaded(files(), null, NONE, database));
+    }
+
+    private void readRecent(StoredPosition.Point point, Consumer<byte[]> then) {
+        Path last = files().parts().getLast().file();
+        long end = files().lastBytes();
+        long wanted = Math.min(RECENT_BYTES_MAX, server.config.getLong("repl-backlog-size")) + tailBytes;
+        byte[] recent = new byte[(int) Math.min(point.verbatimBytes(), wanted)];
+        environment.workers().execute(() -> {
+            try (RandomAccessFile file = new RandomAccessFile(last.toFile(), "r")) {
+                file.seek(end - recent.length);
+                file.readFully(recent);
+                environment.loop().execute(() -> then.accept(recent));
+            } catch (IOException e) {
+                log(WARNING, "Could not restore the backlog: " + FileErrors.describe(FileErrors.at(last, e)));
+                environment.loop().execute(() -> then.accept(NONE));
+            }
+        });
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Loads the append-only file at start-up and for DEBUG LOADAOF.
+ *
+ * <p>Input: the files that the AOF manifest lists. Output: the dataset, and the replication position that the files end
+ * at. Thread: the store's event loop; worker threads read the files.
+ */
+@NullMarked
+package dev.vedette.store.load;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package dev.vedette.store.sync;
+
+import dev.vedette.store.command.ServerState;
+import dev.vedette.store.connection.MasterConnection;
+import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.role.ReplicationOutbox;
+import dev.vedette.store.role.ReplicationReports;
+import dev.vedette.store.role.Roles;
+import dev.vedette.store.snapshot.Snapshots;
+import dev.vedette.wire.bus.LocalCodec;
+import dev.vedette.wire.bus.StreamFeed;
+import dev.vedette.wire.bus.StreamIdentity;
+import dev.vedette.wire.bus.ToStore;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.internal.ContextInternal;
+
+/** Handles messages and requests from the replication verticle. Runs on the store's event loop. */
+public final class ReplicationInbox {
+
+    private final ServerState server;
+    private final Scripting scripting;
+    private final ReplicationOutbox outbox;
+    private final Roles roles;
+    private final ReplicationReports reports;
+    private final MasterConnection master;
+    private final Snapshots snapshots;
+    private final FullSync fullSync;
+    private final ContextInternal context;
+
+    /** @param context the store verticle's context */
+    public ReplicationInbox(
+            ServerState server,
+            Scripting scripting,
+            ReplicationOutbox outbox,
+            Roles roles,
+            ReplicationReports reports,
+            MasterConnection master,
+            Snapshots snapshots,
+            FullSync fullSync,
+            Context context) {
+        this.server = server;
+        this.scripting = scripting;
+        this.outbox = outbox;
+        this.roles = roles;
+        this.reports = reports;
+        this.master = master;
+        this.snapshots = snapshots;
+        this.fullSync = fullSync;
+        this.context = (ContextInternal) context;
+    }
+
+    public void take(Message<ToStore> message) {
+        if (scripting.mustDefer() && touchesData(message.body())) {
+            scripting.afterwards(() -> take(message));
+            return;
+        }
+        server.tick();
+        switch (message.body()) {
+            case ToStore.ApplyStream apply -> {
+                if (isPresent(apply.term())) {
+                    master.apply(apply.bytes());
+                }
+            }
+            case ToStore.ApplyMark mark -> reply(message, "");
+            case ToStore.OpenFeed open -> reply(message, new Feed(open.term()));
+            case ToStore.StopApplying stop
+            when server.appendOnly.reloading -> message.fail(1, "the append-only file is being loaded");
+            case ToStore.StopApplying stop ->
+                reply(message, isPresent(stop.term()) ? master.stop() : outbox.identity());
+            case ToStore.OpenStream open -> reply(message, roles.open(open.freshReplid()));
+            case ToStore.SnapshotRequest request ->
+                snapshots.request(request, this::cut, identity -> reply(message, identity));
+            case ToStore.SnapshotCredit credit -> snapshots.credit(credit);
+            case ToStore.SnapshotCancel cancel -> snapshots.cancel(cancel);
+            case ToStore.SnapshotArrives arrives -> fullSync.arrives(arrives);
+            case ToStore.LoadSnapshot load -> fullSync.load(load, answer(message));
+            case ToStore.CountKeys count -> reply(message, server.keyspace.size());
+            case ToStore report -> reports.take(report);
+        }
+    }
+
+    /** Applies the master's stream by direct calls, bypassing the event bus. */
+    private final class Feed implements StreamFeed {
+        private final long term;
+        private final Handler<Buffer> taking = this::apply;
+
+        Feed(long term) {
+            this.term = term;
+        }
+
+        @Override
+        public boolean isReady() {
+            return context.nettyEventLoop().inEventLoop() && !scripting.mustDefer();
+        }
+
+        @Override
+        public void take(Buffer bytes) {
+            context.dispatch(bytes, taking); // so that timers and tasks started by commands use the store's context
+        }
+
+        private void apply(Buffer bytes) {
+            server.tick();
+            if (isPresent(term)) {
+                master.apply(bytes);
+            }
+        }
+    }
+
+    /** Returns whether the message must wait until no script is running. */
+    private static boolean touchesData(ToStore message) {
+        return switch (message) {
+            case ToStore.ApplyStream apply -> true;
+            case ToStore.ApplyMark mark -> true;
+            case ToStore.StopApplying stop -> true;
+            case ToStore.OpenStream open -> true;
+            case ToStore.SnapshotRequest request -> true;
+            case ToStore.LoadSnapshot load -> true;
+            case ToStore other -> false;
+        };
+    }
+
+    private static FullSync.Answer answer(Message<ToStore> message) {
+        return new FullSync.Answer() {
+            @Override
+            public void loaded(StreamIdentity at) {
+                reply(message, at);
+            }
+
+            @Override
+            public void failed(String reason) {
+                message.fail(1, reason);
+            }
+        };
+    }
+
+    private static void reply(Message<ToStore> message, Object answer) {
+        message.reply(answer, LocalCodec.OPTIONS);
+    }
+
+    private boolean isPresent(long term) {
+        return term == server.replication.term() && server.replication.isReplica();
+    }
+
+    /**
+     * Fixes a snapshot point at the current offset. The next change starts with a SELECT, for replicas that join here.
+     */
+    private Snapshots.Cut cut() {
+        outbox.sendChanges();
+        boolean replica = server.replication.isReplica();
+        server.changes.forgetSelected();
+        return new Snapshots.Cut(outbox.identity(), replica ? master.database() : 0, server.changes.hasLocalWrites());
+    }
+}

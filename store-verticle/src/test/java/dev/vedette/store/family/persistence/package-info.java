@@ -1,0 +1,5 @@
+/** Saving and ending, on servers in memory. */
+@NullMarked
+package dev.vedette.store.family.persistence;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,54 @@
+package dev.vedette.store.family.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.vedette.store.MemoryServer;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.family.server.CommandSyntax.Argument;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** The arguments that COMMAND DOCS tells of are as many as each command takes. */
+class CommandSyntaxTest {
+
+    /** Redis tells of more or fewer arguments than these need at least, and so is told here. */
+    private static final Set<String> KNOWN = Set.of(
+            "client|kill", "command|getkeys", "command|getkeysandflags", "debug", "geohash", "geopos", "pfmerge");
+
+    @Test
+    void theLeastNumberOfArgumentsIsTheArity() {
+        Set<String> wrong = new TreeSet<>();
+        for (Command command : new MemoryServer().state.commands.declared()) {
+            int words = command.parent() == null ? 1 : 2;
+            int least = words + least(CommandSyntax.of(command.fullName()).arguments);
+            if (command.handler() != null && least != Math.abs(command.arity())) {
+                wrong.add(command.fullName());
+            }
+        }
+        assertEquals(new TreeSet<>(KNOWN), wrong);
+    }
+
+    private static int least(List<Argument> arguments) {
+        return arguments.stream().mapToInt(CommandSyntaxTest::least).sum();
+    }
+
+    private static int least(Argument argument) {
+        if (argument.flags().contains("optional")) {
+            return 0;
+        }
+        int token = argument.token() == null ? 0 : 1;
+        return switch (argument.type()) {
+            case "pure-token" -> 1;
+            case "oneof" ->
+                token
+                        + argument.arguments().stream()
+                                .mapToInt(CommandSyntaxTest::least)
+                                .min()
+                                .orElseThrow();
+            case "block" -> token + least(argument.arguments());
+            default -> token + 1;
+        };
+    }
+}
