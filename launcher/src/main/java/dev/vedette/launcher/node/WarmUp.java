@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -31,7 +32,8 @@ import java.util.function.Supplier;
  *
  * <p>There are three servers: a master, its replica and one that runs {@link EveryCommand}. They use their own Vert.x
  * instance, a temporary directory, loopback ports and a random password, and leave nothing behind. The warm-up works a
- * third of the time and sleeps for the rest. A failure stops only the warm-up.
+ * third of the time and sleeps for the rest, and it slows down further while the machine is busy. A failure stops only
+ * the warm-up.
  */
 public final class WarmUp {
 
@@ -45,6 +47,10 @@ public final class WarmUp {
     private static final int DESCRIPTORS_MIN = 1024;
 
     private static final int ROUNDS = 30;
+
+    /** The longest wait for spare CPU before a round. Several servers that start together would saturate a small machine. */
+    private static final Duration ROUND_DELAY_MAX = Duration.ofSeconds(TRAINING ? 0 : 3);
+
     /**
      * An event loop is shut down at this interval, so that the final shutdown does not deoptimize the compiled code.
      */
@@ -111,7 +117,7 @@ public final class WarmUp {
                 }
                 progress.accept("running");
                 long began = System.nanoTime();
-                runOnce(Path.of(System.getProperty("java.io.tmpdir")));
+                runOnce(Path.of(System.getProperty("java.io.tmpdir")), ROUND_DELAY_MAX);
                 progress.accept("done");
                 outcomeLog.log(
                         Level.DEBUG,
@@ -126,12 +132,12 @@ public final class WarmUp {
     }
 
     /** Runs a complete warm-up. Blocks until its servers and files are gone. */
-    static void runOnce(Path temporary)
+    static void runOnce(Path temporary, Duration roundDelayMax)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         try (WarmUpDirectory directory = WarmUpDirectory.create(temporary)) {
             WarmUp warmUp = new WarmUp(directory.path());
             try {
-                warmUp.play();
+                warmUp.play(roundDelayMax);
             } finally {
                 warmUp.end();
             }
@@ -168,8 +174,9 @@ public final class WarmUp {
         return port;
     }
 
-    private void play()
+    private void play(Duration roundDelayMax)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
+        SpareCpu cpu = new SpareCpu(Path.of("/proc/stat"));
         int masterPort = start("master");
         int replicaPort = start("replica");
         int otherPort = start("other");
@@ -183,6 +190,7 @@ public final class WarmUp {
                 master.ask(set(i));
             }
             for (int round = 0; round < ROUNDS; round++) {
+                cpu.await(roundDelayMax);
                 throttled(() -> {
                     replica.ask("REPLICAOF NO ONE");
                     writePipelines(master);
