@@ -45,7 +45,7 @@ class SentinelContractIT {
             sentinel.awaitOutput("+monitor master mymaster 127.0.0.1 1 quorum 2\n");
             List<String> wanted = List.of(
                     "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo",
-                    "Redis version=7.0.15",
+                    "Redis version=7.4.1",
                     "Configuration loaded",
                     "Running mode=sentinel, port=" + port + ".",
                     " PID: " + sentinel.pid() + "\n",
@@ -128,7 +128,7 @@ class SentinelContractIT {
         try (RunningProgram sentinel = RunningProgram.sentinel(directory, "bad.conf")) {
             assertEquals(1, sentinel.awaitExit());
             assertEquals(
-                    "\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\nReading the configuration file, at line 2\n"
+                    "\n*** FATAL CONFIG FILE ERROR (Redis 7.4.1) ***\nReading the configuration file, at line 2\n"
                             + ">>> 'sentinel monitor mymaster 127.0.0.1 1 0'\nQuorum must be 1 or greater.\n",
                     sentinel.err());
             assertEquals("", sentinel.out());

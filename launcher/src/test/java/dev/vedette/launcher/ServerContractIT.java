@@ -45,7 +45,7 @@ class ServerContractIT {
             String out = server.out();
             List<String> wanted = List.of(
                     "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo",
-                    "Redis version=7.0.15",
+                    "Redis version=7.4.1",
                     "Configuration loaded",
                     " PID: " + server.pid() + "\n",
                     "Server initialized",
@@ -176,7 +176,7 @@ class ServerContractIT {
         try (RunningProgram server = RunningProgram.server(directory, "bad.conf")) {
             assertEquals(1, server.awaitExit());
             assertEquals(
-                    "\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\nReading the configuration file, at line 2\n"
+                    "\n*** FATAL CONFIG FILE ERROR (Redis 7.4.1) ***\nReading the configuration file, at line 2\n"
                             + ">>> 'maxmemory lots'\nargument must be a memory value\n",
                     server.err());
         }
@@ -232,7 +232,7 @@ class ServerContractIT {
     void versionIsRedisAndVedette() throws Exception {
         try (RunningProgram server = RunningProgram.server(directory, "--version")) {
             assertEquals(0, server.awaitExit());
-            assertTrue(server.out().startsWith("Redis server v=7.0.15 "), server.out());
+            assertTrue(server.out().startsWith("Redis server v=7.4.1 "), server.out());
             assertTrue(server.out().contains("vedette"), server.out());
         }
     }

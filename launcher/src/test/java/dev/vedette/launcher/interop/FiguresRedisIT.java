@@ -59,26 +59,28 @@ class FiguresRedisIT {
                     + "|.*\\.ratio|fragmentation|lru_clock|server_time_usec|rdb_last_save_time|db0\\.avg_ttl");
 
     /** Figures of one process and no other, times of a machine that may be busy, and what is known to differ. */
-    private static final Pattern ONLY_OF_THE_SAME_KIND = Pattern.compile("redis_build_id|multiplexing_api|atomicvar_api"
-            + "|gcc_version|process_id|run_id|tcp_port|executable|config_file|uptime_in_seconds|mem_allocator|master_replid"
-            + "|id|addr|laddr|fd|age|idle"
-            + "|.*_cpu_.*|.*usec.*|latency_percentiles.*|instantaneous_.*|total_reads_processed|total_writes_processed"
-            // The Java runtime takes some 100 MB for itself.
-            + "|used_memory_rss(_human)?|allocator[._-].*|allocator-.*|rss[_-]overhead[._-]bytes|(mem_)?fragmentation[._]bytes"
-            // Tables of the databases are smaller here.
-            + "|db\\.0\\.overhead\\.hashtable\\..*"
-            // Clients share the arrays for their requests and replies.
-            + "|mem_clients_normal|clients\\.normal|client_recent_max_.*|qbuf-free|rbs|rbp|tot-mem|reply_buffer_.*"
-            // How often the test asks, and a replica tells how far it is; a new replica here does not ask for a part.
-            + "|total_connections_received|total_commands_processed|total_net_.*|cmdstat_(info|ping|psync|replconf)\\..*"
-            + "|slave0\\.(port|offset|lag)|master_port|master_last_io_seconds_ago|.*repl_offset|repl_backlog_histlen"
-            + "|sync_partial_err"
-            // A full synchronization forks there.
-            + "|rdb_last_bgsave_time_sec|rdb_last_cow_size|total_forks"
-            // What a replica has not been sent yet is in the backlog, which counts as the replica's there.
-            + "|oll|omem"
-            // Empty tables count there.
-            + "|used_memory_(functions|scripts|scripts_human)|functions\\.caches");
+    private static final Pattern ONLY_OF_THE_SAME_KIND =
+            Pattern.compile("redis_version|redis_build_id|multiplexing_api|atomicvar_api"
+                    + "|gcc_version|process_id|run_id|tcp_port|executable|config_file|uptime_in_seconds|mem_allocator|master_replid"
+                    + "|id|addr|laddr|fd|age|idle"
+                    + "|.*_cpu_.*|.*usec.*|latency_percentiles.*|instantaneous_.*|total_reads_processed|total_writes_processed"
+                    // The Java runtime takes some 100 MB for itself.
+                    + "|used_memory_rss(_human)?|allocator[._-].*|allocator-.*|rss[_-]overhead[._-]bytes|(mem_)?fragmentation[._]bytes"
+                    // Tables of the databases are smaller here.
+                    + "|db\\.0\\.overhead\\.hashtable\\..*"
+                    // Clients share the arrays for their requests and replies.
+                    + "|mem_clients_normal|clients\\.normal|client_recent_max_.*|qbuf-free|rbs|rbp|tot-mem|reply_buffer_.*"
+                    // How often the test asks, and a replica tells how far it is; a new replica here does not ask for a
+                    // part.
+                    + "|total_connections_received|total_commands_processed|total_net_.*|cmdstat_(info|ping|psync|replconf)\\..*"
+                    + "|slave0\\.(port|offset|lag)|master_port|master_last_io_seconds_ago|.*repl_offset|repl_backlog_histlen"
+                    + "|sync_partial_err"
+                    // A full synchronization forks there.
+                    + "|rdb_last_bgsave_time_sec|rdb_last_cow_size|total_forks"
+                    // What a replica has not been sent yet is in the backlog, which counts as the replica's there.
+                    + "|oll|omem"
+                    // Empty tables count there.
+                    + "|used_memory_(functions|scripts|scripts_human)|functions\\.caches");
 
     private static final List<String> OURS = List.of(
             "server_name",

@@ -112,7 +112,7 @@ class ConfigReaderTest {
         ConfigError error = refuse("# first\n\n  " + line + "  \nport 1\n");
         assertEquals(new ConfigError(3, line, reason), error);
         assertEquals(
-                "\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\nReading the configuration file, at line 3\n>>> '"
+                "\n*** FATAL CONFIG FILE ERROR (Redis 7.4.1) ***\nReading the configuration file, at line 3\n>>> '"
                         + line + "'\n" + reason + "\n",
                 error.message());
     }

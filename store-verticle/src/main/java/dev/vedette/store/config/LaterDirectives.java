@@ -4,6 +4,7 @@ import static dev.vedette.store.config.Directive.Trait.HIDDEN;
 import static dev.vedette.store.config.Directive.Trait.IMMUTABLE;
 import static dev.vedette.store.config.Directive.Trait.MULTI_ARG;
 import static dev.vedette.store.config.Directive.Trait.NO_EFFECT;
+import static dev.vedette.store.config.Directive.checkedText;
 import static dev.vedette.store.config.Directive.choice;
 import static dev.vedette.store.config.Directive.integer;
 import static dev.vedette.store.config.Directive.memory;
@@ -13,6 +14,7 @@ import static dev.vedette.store.config.Directive.text;
 import static dev.vedette.store.config.Directive.unsigned;
 import static dev.vedette.store.config.Directive.yesNo;
 
+import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
 
 /**
@@ -48,6 +50,14 @@ final class LaterDirectives {
 
             // Specific to Vedette, but only needed with TLS and therefore hidden like the rest of this list.
             choice("tls-library", "auto", List.of("auto", "boringssl", "jdk"), HIDDEN),
+
+            // Specific to Vedette.
+            checkedText(
+                    RedisVersion.DIRECTIVE,
+                    RedisVersion.TEXT,
+                    version -> RedisVersion.number(version) < 0 ? "must be a version such as 7.4.1" : null,
+                    HIDDEN,
+                    IMMUTABLE),
 
             // Valkey.
             optionalText("unixsocketgroup", HIDDEN, IMMUTABLE),

@@ -93,6 +93,10 @@ public final class Lua {
             LuaLibrary.function("lua_rawseti", FunctionDescriptor.ofVoid(LONG, INT, INT));
     private static final MethodHandle CREATETABLE =
             LuaLibrary.function("lua_createtable", FunctionDescriptor.ofVoid(LONG, INT, INT));
+    private static final MethodHandle GETMETATABLE =
+            LuaLibrary.critical("lua_getmetatable", FunctionDescriptor.of(INT, LONG, INT));
+    private static final MethodHandle SETMETATABLE =
+            LuaLibrary.function("lua_setmetatable", FunctionDescriptor.of(INT, LONG, INT));
     private static final MethodHandle NEXT = LuaLibrary.critical("lua_next", FunctionDescriptor.of(INT, LONG, INT));
     private static final MethodHandle CHECKSTACK =
             LuaLibrary.function("lua_checkstack", FunctionDescriptor.of(INT, LONG, INT));
@@ -557,6 +561,24 @@ public final class Lua {
     public static void createTable(long thread, int elements, int fields) {
         try {
             CREATETABLE.invokeExact(thread, elements, fields);
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
+    }
+
+    /** Pushes the metatable of a value. Returns false, and pushes nothing, if it has none. */
+    public static boolean pushMetatable(long thread, int index) {
+        try {
+            return (int) GETMETATABLE.invokeExact(thread, index) != 0;
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
+    }
+
+    /** Pops a table and makes it the metatable of a value. */
+    public static void setMetatable(long thread, int index) {
+        try {
+            int _ = (int) SETMETATABLE.invokeExact(thread, index);
         } catch (Throwable impossible) {
             throw unexpected(impossible);
         }

@@ -169,6 +169,13 @@ public final class Saving {
         state.bgsaveScheduled = true;
     }
 
+    /** Reverts {@link #schedule}. Returns false if no save was scheduled. */
+    public boolean unschedule() {
+        boolean wasScheduled = state.bgsaveScheduled;
+        state.bgsaveScheduled = false;
+        return wasScheduled;
+    }
+
     /** Called when a background save ends. */
     @FunctionalInterface
     interface Ended {

@@ -108,7 +108,7 @@ class ServerConfigTest {
     @Test
     void fatalErrorsReadAsRedisWritesThem() {
         assertEquals(
-                "\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\nReading the configuration file, at line 2\n"
+                "\n*** FATAL CONFIG FILE ERROR (Redis 7.4.1) ***\nReading the configuration file, at line 2\n"
                         + ">>> 'nonsense 1'\nBad directive or wrong number of arguments\n",
                 refusal("port 1", " nonsense 1 "));
         assertTrue(refusal("port").endsWith(">>> 'port'\nwrong number of arguments\n"));

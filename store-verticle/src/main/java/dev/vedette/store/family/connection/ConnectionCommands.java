@@ -253,7 +253,7 @@ public final class ConnectionCommands {
         out.bulk("server");
         out.bulk("redis");
         out.bulk("version");
-        out.bulk(RedisVersion.TEXT);
+        out.bulk(call.server.config.getString(RedisVersion.DIRECTIVE));
         out.bulk("proto");
         out.integer(out.protocol());
         out.bulk("id");

@@ -91,6 +91,10 @@ public final class PersistenceCommands {
     }
 
     private void bgsave(Call call) {
+        if (call.argc() == 2 && call.args().is(1, "cancel")) {
+            cancelSave(call);
+            return;
+        }
         if (call.argc() > 2 || call.argc() == 2 && !call.args().is(1, "schedule")) {
             call.fail(Errors.SYNTAX);
             return;
@@ -103,6 +107,17 @@ public final class PersistenceCommands {
         } else {
             saving.saveInBackground();
             call.out().simple("Background saving started");
+        }
+    }
+
+    private void cancelSave(Call call) {
+        if (saving.isRunning()) {
+            saving.cancel();
+            call.out().simple("Background saving cancelled");
+        } else if (saving.unschedule()) {
+            call.out().simple("Scheduled background saving cancelled");
+        } else {
+            call.fail("ERR Background saving is currently not in progress or scheduled");
         }
     }
 

@@ -82,7 +82,7 @@ public final class ReplicationCommands {
                         .since("3.0.0")
                         .group("generic")
                         .arity(3)
-                        .flags(NOSCRIPT)
+                        .flags(CommandFlag.BLOCKING)
                         .acl(CONNECTION)
                         .tips("request_policy:all_shards", "response_policy:agg_min")
                         .runs(ReplicationCommands::await),
@@ -90,7 +90,7 @@ public final class ReplicationCommands {
                         .since("7.2.0")
                         .group("generic")
                         .arity(4)
-                        .flags(NOSCRIPT, CommandFlag.BLOCKING)
+                        .flags(CommandFlag.BLOCKING)
                         .acl(CONNECTION)
                         .tips("request_policy:all_shards", "response_policy:agg_min")
                         .runs(ReplicationCommands::awaitSaved),

@@ -28,7 +28,19 @@ final class BaseLibrary {
         Lua.copy(state.main(), Lua.GLOBALS);
         state.define("unpack", BaseLibrary::unpack);
         state.define("loadstring", this::loadString);
+        defineClock();
         Lua.setTop(state.main(), -2);
+    }
+
+    /** Defines the {@code os} table. Its only function, {@code clock}, measures elapsed seconds. */
+    private void defineClock() {
+        long start = System.nanoTime();
+        Lua.createTable(state.main(), 0, 1);
+        state.define("clock", thread -> {
+            Lua.push(thread, (System.nanoTime() - start) / 1e9);
+            return 1;
+        });
+        Lua.setField(state.main(), -2, "os");
     }
 
     /** Counts the results in 64 bits; the C version overflows (CVE-2025-46817). */

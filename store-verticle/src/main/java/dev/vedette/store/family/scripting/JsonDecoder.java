@@ -33,6 +33,7 @@ final class JsonDecoder {
     private final long thread;
     private final int maxDepth;
     private final boolean acceptsInvalidNumbers;
+    private final boolean marksArrays;
     private final byte[] data;
     private int at;
     private int depth;
@@ -54,6 +55,7 @@ final class JsonDecoder {
         this.thread = thread;
         this.maxDepth = settings.get(Setting.DECODE_MAX_DEPTH);
         this.acceptsInvalidNumbers = settings.get(Setting.DECODE_INVALID_NUMBERS) != 0;
+        this.marksArrays = settings.get(Setting.MARK_ARRAYS) != 0;
         this.data = data;
     }
 
@@ -367,6 +369,10 @@ final class JsonDecoder {
         }
         nextIndexes[depth] = isObject ? OBJECT : 1;
         Lua.createTable(thread, 0, 0);
+        if (marksArrays && !isObject) {
+            Lua.getField(thread, Lua.REGISTRY, JsonSettings.ARRAY_MARK);
+            Lua.setMetatable(thread, -2);
+        }
         next();
         if (token == (isObject ? Token.T_OBJ_END : Token.T_ARR_END)) {
             depth--;

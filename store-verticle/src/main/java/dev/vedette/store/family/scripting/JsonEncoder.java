@@ -110,7 +110,7 @@ final class JsonEncoder {
     /** Appends the table on top. Native calls stay out of this method, because inlining them makes its frame large. */
     private void addTable(int depth) throws LuaError {
         int length = openTable(depth);
-        for (int done = 0; length > 0 ? nextElement(done, length) : nextField(done); done++) {
+        for (int done = 0; length >= 0 ? nextElement(done, length) : nextField(done); done++) {
             if (!addScalar()) {
                 addTable(depth + 1);
             }
@@ -124,7 +124,7 @@ final class JsonEncoder {
         }
         TraversalBudget.checkDepth(depth);
         int length = arrayLength();
-        out.add(length > 0 ? '[' : '{');
+        out.add(length >= 0 ? '[' : '{');
         Lua.pushNil(thread);
         return length;
     }
@@ -168,8 +168,24 @@ final class JsonEncoder {
         return true;
     }
 
-    /** Returns the largest key if all keys are positive integers and not too sparse; otherwise 0 or -1. */
+    private boolean isMarkedAsArray() {
+        if (!Lua.pushMetatable(thread, -1)) {
+            return false;
+        }
+        Lua.getField(thread, -1, JsonSettings.ARRAY_MARK);
+        boolean marked = Lua.isTrue(thread, -1);
+        Lua.setTop(thread, -3);
+        return marked;
+    }
+
+    /**
+     * Returns the table's length as an array, or -1 for an object. An array is marked as one, or has only positive integer
+     * keys, at least one, that are not too sparse.
+     */
     private int arrayLength() throws LuaError {
+        if (isMarkedAsArray()) {
+            return (int) Lua.objectLength(thread, -1);
+        }
         double max = 0;
         long items = 0;
         Lua.pushNil(thread);
@@ -191,6 +207,6 @@ final class JsonEncoder {
             }
             return -1;
         }
-        return (int) max;
+        return items == 0 ? -1 : (int) max;
     }
 }

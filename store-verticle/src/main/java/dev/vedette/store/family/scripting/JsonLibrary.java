@@ -27,7 +27,7 @@ final class JsonLibrary {
         this.state = state;
     }
 
-    /** Defines the global variable. Call once. */
+    /** Defines the global variable, and adds the metatable of arrays to the helper table on top of the main stack. Call once. */
     void define() {
         function("encode", (thread, settings) -> {
             requireOneArgument(thread, "encode");
@@ -46,12 +46,23 @@ final class JsonLibrary {
         choiceSetting("encode_keep_buffer", Setting.KEEP_BUFFER, OFF_ON);
         choiceSetting("encode_invalid_numbers", Setting.ENCODE_INVALID_NUMBERS, OFF_ON_NULL);
         choiceSetting("decode_invalid_numbers", Setting.DECODE_INVALID_NUMBERS, OFF_ON);
+        choiceSetting("decode_array_with_array_mt", Setting.MARK_ARRAYS, OFF_ON);
         function("new", (thread, settings) -> {
             pushTable(thread);
             return 1;
         });
         pushTable(state.main());
         Lua.setField(state.main(), Lua.GLOBALS, "cjson");
+        defineArrayMetatable(state.main());
+    }
+
+    private static void defineArrayMetatable(long main) {
+        Lua.createTable(main, 0, 1);
+        Lua.push(main, true);
+        Lua.setField(main, -2, JsonSettings.ARRAY_MARK);
+        Lua.copy(main, -1);
+        Lua.setField(main, Lua.REGISTRY, JsonSettings.ARRAY_MARK);
+        Lua.setField(main, -2, "array_metatable");
     }
 
     private void function(String name, Function function) {

@@ -12,6 +12,9 @@ record JsonSettings(MemorySegment memory) {
 
     static final int MAX_PRECISION = 14;
 
+    /** The metatable field that marks an array, and the registry key of the metatable for decoded arrays. */
+    static final String ARRAY_MARK = "__is_cjson_array";
+
     /** The settings with their defaults. Booleans are 0 or 1. */
     enum Setting {
         SPARSE_BECOMES_OBJECT(0),
@@ -23,7 +26,9 @@ record JsonSettings(MemorySegment memory) {
         KEEP_BUFFER(1),
         /** For NaN and infinity: 0 raises an error, 1 writes them as text, 2 writes null. */
         ENCODE_INVALID_NUMBERS(0),
-        DECODE_INVALID_NUMBERS(1);
+        DECODE_INVALID_NUMBERS(1),
+        /** Whether decoded arrays get a metatable that makes them encode as arrays again, even when empty. */
+        MARK_ARRAYS(0);
 
         private final int defaultValue;
 

@@ -87,9 +87,16 @@ final class RedisLibrary {
         for (int level = 0; level < LEVELS.length; level++) {
             define(LEVEL_NAMES[level], level);
         }
-        define("REDIS_VERSION_NUM", RedisVersion.NUMBER);
-        Lua.push(main, RedisVersion.TEXT);
-        Lua.setField(main, -2, "REDIS_VERSION");
+        defineVersion("REDIS_VERSION", scripting.reportedVersion());
+        defineVersion("VALKEY_VERSION", RedisVersion.VALKEY);
+        Lua.push(main, "vedette");
+        Lua.setField(main, -2, "SERVER_NAME");
+    }
+
+    private void defineVersion(String name, String version) {
+        define(name + "_NUM", RedisVersion.number(version));
+        Lua.push(main, version);
+        Lua.setField(main, -2, name);
     }
 
     private static int result(long thread, boolean value) {

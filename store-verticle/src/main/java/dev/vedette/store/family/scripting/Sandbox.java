@@ -47,7 +47,6 @@ final class Sandbox {
         long main = state.main();
         RedisLibrary redis = new RedisLibrary(scripting, state);
         redis.define(forFunctions);
-        new JsonLibrary(state).define();
         new MessagePackLibrary(state).define();
         new StructLibrary(state).define();
         new BitLibrary(state).define();
@@ -55,6 +54,7 @@ final class Sandbox {
         Lua.createTable(main, 0, 4);
         new BaseLibrary(state).define();
         new StringLibrary(state).define();
+        new JsonLibrary(state).define();
         if (forFunctions) {
             redis.pushLoadingGlobals();
         } else {

@@ -17,8 +17,10 @@ import static dev.vedette.store.command.KeySpec.counted;
 import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.session.Args;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -66,7 +68,7 @@ public final class ScriptCommands {
                         .arity(-2)
                         .sub(
                                 subcommand("debug", "3.2.0", "Sets the script debug mode. Only NO is supported.")
-                                        .arity(3)
+                                        .arity(-3)
                                         .flags(NOSCRIPT)
                                         .runs(ScriptCommands::debug),
                                 subcommand("exists", "2.6.0", "Returns whether each script is cached.")
@@ -94,7 +96,9 @@ public final class ScriptCommands {
                                                 "KILL",
                                                 "    Stop the running script, unless it has written data.",
                                                 "LOAD <script>",
-                                                "    Cache a script without running it.")
+                                                "    Cache a script without running it.",
+                                                "SHOW <sha1>",
+                                                "    Show the text of a cached script.")
                                         .group("scripting")
                                         .acl(AclCategory.SCRIPTING),
                                 subcommand("kill", "2.6.0", "Stops the running script.")
@@ -107,7 +111,11 @@ public final class ScriptCommands {
                                         .arity(3)
                                         .flags(NOSCRIPT, STALE, RUNS_SCRIPTS)
                                         .tips("request_policy:all_nodes", "response_policy:all_succeeded")
-                                        .runs(this::load)));
+                                        .runs(this::load),
+                                subcommand("show", "8.0.0", "Returns the text of a cached script.")
+                                        .arity(3)
+                                        .flags(NOSCRIPT, STALE)
+                                        .runs(this::show)));
     }
 
     /** Starts a declaration with the properties shared by all commands that run a script or function. */
@@ -231,6 +239,15 @@ public final class ScriptCommands {
         }
     }
 
+    private void show(Call call) {
+        Script script = cached(call.args(), 2);
+        if (script == null) {
+            call.fail("NOSCRIPT No matching script.");
+        } else {
+            call.out().bulk(script.source().getBytes(StandardCharsets.ISO_8859_1));
+        }
+    }
+
     private void exists(Call call) {
         call.out().array(call.argc() - 2);
         for (int i = 2; i < call.argc(); i++) {
@@ -251,7 +268,11 @@ public final class ScriptCommands {
     }
 
     private static void debug(Call call) {
-        if (call.args().is(2, "no")) {
+        if (call.argc() > 4) {
+            call.fail(Errors.arity("script|debug"));
+        } else if (call.argc() == 4 && !call.args().is(3, "lua")) {
+            call.fail("ERR No scripting engine found with name '" + call.args().text(3) + "' to enable debug");
+        } else if (call.args().is(2, "no")) {
             call.session().debugsScripts = false;
             call.out().ok();
         } else if (call.args().is(2, "yes") || call.args().is(2, "sync")) {

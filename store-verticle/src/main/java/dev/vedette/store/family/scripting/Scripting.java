@@ -12,6 +12,7 @@ import dev.vedette.store.lua.LuaUnavailableException;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
+import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +42,7 @@ public final class Scripting implements Scripts {
     private static final String BUSY_FUNCTION = BUSY + "FUNCTION KILL or SHUTDOWN NOSAVE.";
 
     private final ServerState server;
+    private final String reportedVersion;
     private @Nullable Libraries libraries;
     private @Nullable ScriptCalls calls;
     private @Nullable Sandboxes sandboxes;
@@ -60,6 +62,7 @@ public final class Scripting implements Scripts {
 
     public Scripting(ServerState server) {
         this.server = server;
+        this.reportedVersion = server.config.getString(RedisVersion.DIRECTIVE);
     }
 
     // ------------------------------------------------------------------ for the rest of the server
@@ -249,6 +252,10 @@ public final class Scripting implements Scripts {
         return server.replication.streamKept;
     }
 
+    String reportedVersion() {
+        return reportedVersion;
+    }
+
     System.Logger log() {
         return server.log;
     }
@@ -328,8 +335,11 @@ public final class Scripting implements Scripts {
             call.fail(error);
             return null;
         }
-        Script script =
-                new Script(name, shebang.flags(), sandboxes().forScripts().ref());
+        Script script = new Script(
+                name,
+                shebang.flags(),
+                sandboxes().forScripts().ref(),
+                call.args().latin(arg));
         scripts.put(name, script);
         scriptBytes += SCRIPT_BYTES + source.length;
         return script;

@@ -30,7 +30,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds one INFO reply. Sections and fields follow the order of Redis 7.0.15, because clients and dashboards parse
+ * Builds one INFO reply. Sections and fields follow the order of Redis, because clients and dashboards parse
  * them. Fields for features that Vedette lacks, such as allocator defragmentation, have the values of a Redis that does
  * not use the feature.
  */
@@ -109,7 +109,7 @@ final class InfoReport {
         ServerConfig config = server.config;
         long uptimeSeconds = (server.nowMillis() - server.startMillis) / 1000;
         long hz = config.getLong("hz");
-        field("redis_version", RedisVersion.TEXT);
+        field("redis_version", config.getString(RedisVersion.DIRECTIVE));
         field("server_name", "vedette");
         field("vedette_version", server.facts.vedetteVersion());
         field("vertx_version", Platform.VERTX_VERSION);

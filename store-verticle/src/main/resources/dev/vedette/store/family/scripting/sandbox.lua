@@ -108,7 +108,7 @@ function variables.setmetatable(t, meta)
   if target_of[t] then
     error(READONLY, 0)
   end
-  setmetatable(t, meta)
+  setmetatable(t, target_of[meta] or meta)
   return t
 end
 
@@ -418,6 +418,7 @@ end
 
 setmetatable(variables, { __index = unknown_variable })
 protect(getmetatable(''))
+protect(helpers.array_metatable)
 local globals = protect(variables)
 rawset(variables, '_G', globals)
 
