@@ -1,7 +1,12 @@
 package dev.vedette.store.keyspace.value;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The expiry times of a hash's fields, stored as a sorted set whose scores are Unix milliseconds. */
 final class FieldTimes {
@@ -9,7 +14,12 @@ final class FieldTimes {
     private static final int PACKED_MAX = 128;
     private static final int PACKED_FIELD_BYTES_MAX = 64;
 
+    private static final long FAR_MILLIS = HashValue.REDIS_FIELD_EXPIRY_MAX_MILLIS + 1;
+    private static final int EXACT_TIME_BYTES = 160;
+
     private final SortedSetValue times;
+    /** The times beyond Redis's limit, which a score may round. Null if there are none. */
+    private @Nullable Map<ByteBuffer, Long> exact;
     /** Cached, because {@link #successor} takes the sorted set's ordering away from this object. */
     private long earliestMillis;
 
@@ -27,26 +37,47 @@ final class FieldTimes {
         return earliestMillis;
     }
 
+    boolean hasFarTimes() {
+        return exact != null;
+    }
+
     /** Returns the field's expiry time, or -1. */
     long get(byte[] field, int offset, int length) {
         double at = times.score(field, offset, length);
+        if (at >= FAR_MILLIS && exact != null) {
+            return exact.getOrDefault(ByteBuffer.wrap(field, offset, length), (long) at);
+        }
         return Double.isNaN(at) ? -1 : (long) at;
     }
 
     void set(byte[] field, int offset, int length, long atMillis) {
+        forgetExact(field, offset, length);
+        if (atMillis >= FAR_MILLIS) {
+            if (exact == null) {
+                exact = new HashMap<>();
+            }
+            exact.put(ByteBuffer.wrap(Arrays.copyOfRange(field, offset, offset + length)), atMillis);
+        }
         times.put(field, offset, length, (double) atMillis, 0, PACKED_MAX, PACKED_FIELD_BYTES_MAX);
         changed();
     }
 
     void remove(byte[] field, int offset, int length) {
         if (times.remove(field, offset, length)) {
+            forgetExact(field, offset, length);
             changed();
+        }
+    }
+
+    private void forgetExact(byte[] field, int offset, int length) {
+        if (exact != null && exact.remove(ByteBuffer.wrap(field, offset, length)) != null && exact.isEmpty()) {
+            exact = null;
         }
     }
 
     private void changed() {
         SortedSetValue.Ranked first = times.ranked(0, false);
-        earliestMillis = first.next() ? (long) first.score() : Long.MAX_VALUE;
+        earliestMillis = first.next() ? Math.min((long) first.score(), Long.MAX_VALUE - 1) : Long.MAX_VALUE;
     }
 
     /** Returns up to {@code max} expired fields, earliest first. */
@@ -60,15 +91,21 @@ final class FieldTimes {
     }
 
     FieldTimes copy() {
-        return new FieldTimes(times.copy(), earliestMillis);
+        return with(times.copy());
     }
 
     /** Like {@link #copy}, but cheaper. Afterwards this object supports only lookups of expiry times. */
     FieldTimes successor() {
-        return new FieldTimes(times.successor(), earliestMillis);
+        return with(times.successor());
+    }
+
+    private FieldTimes with(SortedSetValue sameTimes) {
+        FieldTimes copy = new FieldTimes(sameTimes, earliestMillis);
+        copy.exact = exact == null ? null : new HashMap<>(exact);
+        return copy;
     }
 
     long memoryBytes() {
-        return 32 + times.memoryBytes();
+        return 32 + times.memoryBytes() + (exact == null ? 0 : (long) EXACT_TIME_BYTES * exact.size());
     }
 }

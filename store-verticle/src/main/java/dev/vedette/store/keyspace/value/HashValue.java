@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HashValue extends PackableValue {
 
+    /** The latest field expiry that Redis can hold: 46 bits of Unix time in milliseconds. */
+    public static final long REDIS_FIELD_EXPIRY_MAX_MILLIS = (1L << 46) - 1;
+
     /**
      * Receives field-value pairs by reference. The two arrays may be the same, and must not be modified or retained.
      */
@@ -295,6 +298,12 @@ public final class HashValue extends PackableValue {
     public long nextFieldExpiryMillis() {
         FieldTimes expiring = times();
         return expiring == null ? Long.MAX_VALUE : expiring.earliestMillis();
+    }
+
+    /** Returns whether a field expires after {@link #REDIS_FIELD_EXPIRY_MAX_MILLIS}, which only Valkey allows. */
+    public boolean hasFarFieldExpiry() {
+        FieldTimes expiring = times();
+        return expiring != null && expiring.hasFarTimes();
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.vedette.store.keyspace.value;
 
-/** A consumer in a {@link StreamGroup}: its name, its last-seen time and the IDs of its pending entries. */
+/** A consumer in a {@link StreamGroup}: its name, its activity times and the IDs of its pending entries. */
 public final class StreamConsumer {
+
+    /** The value of {@link #activeAtMillis} for a consumer that has never received an entry. */
+    public static final long NEVER = -1;
 
     private final byte[] name;
 
@@ -9,6 +12,7 @@ public final class StreamConsumer {
     final int number;
 
     private long seenAtMillis;
+    private long activeAtMillis = NEVER;
     private final StreamIds owned;
 
     StreamConsumer(byte[] name, int number, long seenAtMillis) {
@@ -23,7 +27,9 @@ public final class StreamConsumer {
     }
 
     StreamConsumer copy() {
-        return new StreamConsumer(name, number, seenAtMillis, owned.copy());
+        StreamConsumer copy = new StreamConsumer(name, number, seenAtMillis, owned.copy());
+        copy.activeAtMillis = activeAtMillis;
+        return copy;
     }
 
     StreamIds owned() {
@@ -43,6 +49,16 @@ public final class StreamConsumer {
     /** Updates the last-seen time. */
     public void seen(long nowMillis) {
         seenAtMillis = nowMillis;
+    }
+
+    /** Returns when the consumer last read or claimed an entry, in Unix milliseconds, or {@link #NEVER}. */
+    public long activeAtMillis() {
+        return activeAtMillis;
+    }
+
+    /** Updates the time of the last successful read or claim. */
+    public void active(long nowMillis) {
+        activeAtMillis = nowMillis;
     }
 
     /** Returns the number of pending entries that this consumer owns. */

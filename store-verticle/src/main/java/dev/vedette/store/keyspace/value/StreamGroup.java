@@ -3,7 +3,10 @@ package dev.vedette.store.keyspace.value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * unacknowledged entries.
  *
  * <p>Pending entries are addressed by opaque positions, where -1 means none. Adding or removing a pending entry
- * invalidates all positions. Every pending entry has an owner, except between {@link #addPending} and {@link #assign}.
+ * invalidates all positions. A pending entry has an owner unless it was released by XNACK ({@link #release}), or is
+ * between {@link #addPending} and {@link #assign}.
  */
 public final class StreamGroup {
 
@@ -20,9 +24,20 @@ public final class StreamGroup {
 
     private static final int DELIVERED_AT = 0;
     private static final int DELIVERIES = 1;
+    /** Holds the owner's number, {@link #NO_OWNER}, or a release rank, which is less than both. */
     private static final int CONSUMER = 2;
+
     private static final int NO_OWNER = -1;
     private static final int CONSUMER_BYTES = 160;
+    private static final int DELIVERY_BYTES = 96;
+
+    /** A key of the delivery index. The rank is the delivery time, or the release rank of a released entry. */
+    private record Delivery(long rank, StreamId id) implements Comparable<Delivery> {
+        @Override
+        public int compareTo(Delivery other) {
+            return rank == other.rank ? id.compareTo(other.id) : Long.compare(rank, other.rank);
+        }
+    }
 
     private final byte[] name;
     private StreamId lastId;
@@ -33,6 +48,14 @@ public final class StreamGroup {
 
     private @Nullable StreamConsumer[] byNumber = new StreamConsumer[2];
     private long nameBytes;
+
+    private long released;
+    private long nextReleaseRank = Long.MIN_VALUE;
+
+    /** Built by the first {@link #longestIdleFirst}, so that groups that never use it do not pay for it. */
+    private @Nullable TreeSet<Delivery> deliveryIndex;
+    /** Whether the index counts towards the memory. A copy rebuilds the index on demand, but has the same size. */
+    private boolean indexed;
 
     StreamGroup(byte[] name, StreamId lastId, long entriesRead) {
         this(name, lastId, entriesRead, new StreamIds(3));
@@ -55,12 +78,16 @@ public final class StreamGroup {
             copy.byNumber[own.number] = own;
         }
         copy.nameBytes = nameBytes;
+        copy.released = released;
+        copy.nextReleaseRank = nextReleaseRank;
+        copy.indexed = indexed;
         return copy;
     }
 
     long memoryBytes() {
         // The factor covers the second copy of each pending ID, held by its consumer.
-        return 96 + name.length + pending.memoryBytes() * 7 / 5 + (long) CONSUMER_BYTES * consumers.size() + nameBytes;
+        long entries = pending.memoryBytes() * 7 / 5 + (indexed ? DELIVERY_BYTES * pending.size() : 0);
+        return 96 + name.length + entries + (long) CONSUMER_BYTES * consumers.size() + nameBytes;
     }
 
     /** Returns the name, which must not be modified. */
@@ -115,7 +142,9 @@ public final class StreamGroup {
     public void deleteConsumer(StreamConsumer consumer) {
         StreamIds owned = consumer.owned();
         for (long position = owned.first(); position >= 0; position = owned.next(position)) {
-            pending.remove(pending.find(owned.millis(position), owned.sequence(position)));
+            long inGroup = pending.find(owned.millis(position), owned.sequence(position));
+            unindex(inGroup);
+            pending.remove(inGroup);
         }
         consumers.remove(position(consumer.name()));
         byNumber[consumer.number] = null;
@@ -204,50 +233,129 @@ public final class StreamGroup {
         return pending.detail(position, DELIVERIES);
     }
 
-    /** Returns the consumer that owns the pending entry, or null if it has not been assigned yet. */
+    /** Returns the consumer that owns the pending entry, or null if it is released or not yet assigned. */
     public @Nullable StreamConsumer owner(long position) {
-        int number = (int) pending.detail(position, CONSUMER);
-        return number == NO_OWNER ? null : byNumber[number];
+        long number = pending.detail(position, CONSUMER);
+        return number < 0 ? null : byNumber[(int) number];
     }
 
     /** Adds a pending entry with no owner. Returns its position, or -1 if the ID is already pending. */
     public long addPending(StreamId id, long deliveredAtMillis, long deliveries) {
         long position = pending.add(id.millis(), id.sequence());
         if (position >= 0) {
-            deliver(position, deliveredAtMillis, deliveries);
             pending.setDetail(position, CONSUMER, NO_OWNER);
+            deliver(position, deliveredAtMillis, deliveries);
         }
         return position;
     }
 
     /** Sets the pending entry's delivery time and delivery count. */
     public void deliver(long position, long deliveredAtMillis, long deliveries) {
+        unindex(position);
         pending.setDetail(position, DELIVERED_AT, deliveredAtMillis);
         pending.setDetail(position, DELIVERIES, deliveries);
+        index(position);
     }
 
     /** Assigns the pending entry to the consumer, removing it from its previous owner. */
     public void assign(long position, StreamConsumer consumer) {
-        StreamConsumer before = owner(position);
-        if (before == consumer) {
+        if (owner(position) == consumer) {
             return;
         }
-        long millis = pending.millis(position);
-        long sequence = pending.sequence(position);
-        if (before != null) {
-            before.owned().remove(before.owned().find(millis, sequence));
-        }
-        consumer.owned().add(millis, sequence);
+        detach(position);
+        consumer.owned().add(pending.millis(position), pending.sequence(position));
         pending.setDetail(position, CONSUMER, consumer.number);
+        index(position);
     }
 
     /** Removes the pending entry from the group and from its owner. */
     public void removePending(long position) {
+        detach(position);
+        pending.remove(position);
+    }
+
+    /** Removes the entry from its owner or from the released entries, and from the delivery index. */
+    private void detach(long position) {
+        unindex(position);
         StreamConsumer owner = owner(position);
         if (owner != null) {
             StreamIds owned = owner.owned();
             owned.remove(owned.find(pending.millis(position), pending.sequence(position)));
+        } else if (isReleased(position)) {
+            released--;
         }
-        pending.remove(position);
+    }
+
+    // ------------------------------------------------------------------ released entries
+
+    /**
+     * Takes the pending entry from its owner and queues it for redelivery behind the other released entries. Its
+     * delivery time becomes 0, so it satisfies any minimum idle time.
+     */
+    public void release(long position, long deliveries) {
+        detach(position);
+        pending.setDetail(position, CONSUMER, nextReleaseRank++);
+        pending.setDetail(position, DELIVERED_AT, 0);
+        pending.setDetail(position, DELIVERIES, deliveries);
+        released++;
+        index(position);
+    }
+
+    /** Returns whether the pending entry was released and has not been claimed since. */
+    public boolean isReleased(long position) {
+        return pending.detail(position, CONSUMER) < NO_OWNER;
+    }
+
+    /** Returns the number of released entries. */
+    public long released() {
+        return released;
+    }
+
+    /** Returns the IDs of the released entries in release order. Scans the pending entries and modifies nothing. */
+    public List<StreamId> releasedIds() {
+        List<Delivery> found = new ArrayList<>();
+        for (long position = pending.first(); found.size() < released; position = pending.next(position)) {
+            if (isReleased(position)) {
+                found.add(delivery(position));
+            }
+        }
+        found.sort(Comparator.naturalOrder());
+        return found.stream().map(Delivery::id).toList();
+    }
+
+    // ------------------------------------------------------------------ delivery index
+
+    /**
+     * Iterates over the pending IDs: the released ones in release order, then the others by delivery time. The stream
+     * must have been looked up for writing. Any change to a pending entry invalidates the iterator.
+     */
+    public Iterator<StreamId> longestIdleFirst() {
+        TreeSet<Delivery> index = deliveryIndex;
+        if (index == null) {
+            index = new TreeSet<>();
+            for (long position = pending.first(); position >= 0; position = pending.next(position)) {
+                index.add(delivery(position));
+            }
+            deliveryIndex = index;
+            indexed = true;
+        }
+        return index.stream().map(Delivery::id).iterator();
+    }
+
+    private Delivery delivery(long position) {
+        return new Delivery(
+                pending.detail(position, isReleased(position) ? CONSUMER : DELIVERED_AT), pendingId(position));
+    }
+
+    private void index(long position) {
+        if (deliveryIndex != null) {
+            deliveryIndex.add(delivery(position));
+        }
+    }
+
+    private void unindex(long position) {
+        if (deliveryIndex != null) {
+            deliveryIndex.remove(delivery(position));
+        }
     }
 }

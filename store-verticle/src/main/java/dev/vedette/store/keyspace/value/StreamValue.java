@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,8 @@ public final class StreamValue extends Value {
     /** Sorted by name. */
     private final List<StreamGroup> groups = new ArrayList<>();
 
+    private StreamIdempotency idempotency = new StreamIdempotency();
+
     /** Creates an empty stream. */
     public StreamValue() {}
 
@@ -85,7 +88,7 @@ public final class StreamValue extends Value {
 
     @Override
     public long memoryBytes() {
-        long bytes = 160 + 4L * blocks.length + blockBytes;
+        long bytes = 224 + 4L * blocks.length + blockBytes + idempotency.memoryBytes();
         int step = Math.ceilDiv(groups.size(), MEASURED_GROUPS_MAX);
         for (int i = 0; i < groups.size(); i += step) {
             bytes += groups.get(i).memoryBytes() * Math.min(step, groups.size() - i);
@@ -108,6 +111,7 @@ public final class StreamValue extends Value {
         copy.firstId = firstId;
         copy.maxDeletedId = maxDeletedId;
         copy.entriesAdded = entriesAdded;
+        copy.idempotency = idempotency.copy();
         for (StreamGroup group : groups) {
             copy.groups.add(group.copy());
         }
@@ -143,6 +147,11 @@ public final class StreamValue extends Value {
     /** Returns the number of entries ever added. */
     public long entriesAdded() {
         return entriesAdded;
+    }
+
+    /** Returns the state of XADD's IDMP option. */
+    public StreamIdempotency idempotency() {
+        return idempotency;
     }
 
     public void setLastId(StreamId id) {
@@ -308,6 +317,15 @@ public final class StreamValue extends Value {
 
     /** Deletes the entry with the ID. Returns false if it does not exist. */
     public boolean delete(StreamId id) {
+        boolean found = discard(id);
+        if (found && id.compareTo(maxDeletedId) > 0) {
+            maxDeletedId = id;
+        }
+        return found;
+    }
+
+    /** Like {@link #delete}, but leaves {@link #maxDeletedId} unchanged, as trimming does. */
+    public boolean discard(StreamId id) {
         StreamCursor cursor = cursor(id, id, false);
         if (!cursor.next()) {
             return false;
@@ -322,9 +340,6 @@ public final class StreamValue extends Value {
             count(block, live - 1, block.deleted() + 1);
         }
         length--;
-        if (id.compareTo(maxDeletedId) > 0) {
-            maxDeletedId = id;
-        }
         if (length == 0 || id.equals(firstId)) {
             findFirst();
         }
@@ -345,6 +360,43 @@ public final class StreamValue extends Value {
     /** Like {@link #trimToLength}, but removes the entries with IDs below {@code id} (MINID). */
     public long trimBefore(StreamId id, boolean about, long limit) {
         return trim(0, id, about, limit);
+    }
+
+    /**
+     * Selects the entries to trim when each one must be examined, without removing them. It visits blocks from the
+     * head, and stops after the first block that the threshold does not cover entirely.
+     *
+     * @param minId the MINID threshold, or null to apply {@code lengthMax}
+     * @param limit the maximum number of entries to select, applied per block, or 0 for no limit
+     * @return the IDs within the threshold that satisfy {@code removable}, in ascending order
+     */
+    public List<StreamId> selectForTrim(
+            long lengthMax, @Nullable StreamId minId, long limit, Predicate<StreamId> removable) {
+        List<StreamId> selected = new ArrayList<>();
+        StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, false);
+        int number = -1;
+        boolean covered = true;
+        while (cursor.next()) {
+            long left = length - selected.size();
+            if (cursor.blockNumber() != number) {
+                number = cursor.blockNumber();
+                StreamBlock block = block(number);
+                if (!covered || limit > 0 && selected.size() + block.live() > limit) {
+                    break;
+                }
+                covered = minId == null
+                        ? left - block.live() >= lengthMax
+                        : block.lastId().compareTo(minId) < 0;
+            }
+            StreamId id = cursor.id();
+            if (minId == null ? left <= lengthMax : id.compareTo(minId) >= 0) {
+                break;
+            }
+            if (removable.test(id)) {
+                selected.add(id);
+            }
+        }
+        return selected;
     }
 
     private long trim(long lengthMax, @Nullable StreamId minId, boolean about, long limit) {
