@@ -13,26 +13,34 @@ final class SpareCpu {
     /** The machine is busy if it was idle for less than this share of the time. */
     private static final double MIN_IDLE = 0.25;
 
-    private static final long POLL_MILLIS = 500;
+    /** A shorter sample, in clock ticks summed over all CPUs, is too coarse to judge. */
+    private static final long MIN_TICKS = 40;
+
+    private static final long POLL_MILLIS = 1000;
 
     private final Path stat;
+    private long budgetMillis;
     private long idleTicks;
     private long totalTicks;
 
-    /** @param stat a file in the format of {@code /proc/stat} */
-    SpareCpu(Path stat) {
+    /**
+     * @param stat a file in the format of {@code /proc/stat}
+     * @param budget the total time that calls of {@link #await} may wait
+     */
+    SpareCpu(Path stat, Duration budget) {
         this.stat = stat;
+        this.budgetMillis = budget.toMillis();
         wasBusy();
     }
 
-    /** Returns when the machine is not busy, or after {@code limit}. */
-    void await(Duration limit) throws InterruptedException {
-        for (long waited = 0; wasBusy() && waited < limit.toMillis(); waited += POLL_MILLIS) {
+    /** Returns when the machine is not busy, or the budget is spent. */
+    void await() throws InterruptedException {
+        for (; budgetMillis > 0 && wasBusy(); budgetMillis -= POLL_MILLIS) {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 
-    /** Returns whether the machine was busy since the previous call. */
+    /** Returns whether the machine was busy since the previous sample. */
     boolean wasBusy() {
         long idle;
         long total = 0;
@@ -44,6 +52,9 @@ final class SpareCpu {
             }
             idle = Long.parseLong(ticks[4]) + Long.parseLong(ticks[5]);
         } catch (IOException | NumberFormatException | IndexOutOfBoundsException unknown) {
+            return false;
+        }
+        if (total - totalTicks < MIN_TICKS) {
             return false;
         }
         boolean busy = idle - idleTicks < MIN_IDLE * (total - totalTicks);

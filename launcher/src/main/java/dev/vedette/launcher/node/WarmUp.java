@@ -48,8 +48,8 @@ public final class WarmUp {
 
     private static final int ROUNDS = 30;
 
-    /** The longest wait for spare CPU before a round. Several servers that start together would saturate a small machine. */
-    private static final Duration ROUND_DELAY_MAX = Duration.ofSeconds(TRAINING ? 0 : 3);
+    /** The longest total wait for spare CPU. Several servers that start together would saturate a small machine. */
+    private static final Duration BUSY_WAIT_MAX = Duration.ofSeconds(TRAINING ? 0 : 90);
 
     /**
      * An event loop is shut down at this interval, so that the final shutdown does not deoptimize the compiled code.
@@ -86,10 +86,12 @@ public final class WarmUp {
     private final Random random = new Random();
     private final String password;
     private final Path directory;
+    private final SpareCpu cpu;
     private final Vertx vertx;
     private final List<ServerNode> nodes = new ArrayList<>();
 
-    private WarmUp(Path directory) {
+    private WarmUp(Path directory, SpareCpu cpu) {
+        this.cpu = cpu;
         this.directory = directory;
         log.writeTo(directory.resolve("log"));
         byte[] secret = new byte[20];
@@ -109,6 +111,7 @@ public final class WarmUp {
         progress.accept("pending");
         return Thread.ofPlatform().daemon().name("vedette-warm-up").start(() -> {
             try {
+                SpareCpu cpu = new SpareCpu(Path.of("/proc/stat"), BUSY_WAIT_MAX);
                 TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS);
                 if (ProcessLimits.descriptors() < DESCRIPTORS_MIN) {
                     progress.accept("off");
@@ -117,7 +120,7 @@ public final class WarmUp {
                 }
                 progress.accept("running");
                 long began = System.nanoTime();
-                runOnce(Path.of(System.getProperty("java.io.tmpdir")), ROUND_DELAY_MAX);
+                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu);
                 progress.accept("done");
                 outcomeLog.log(
                         Level.DEBUG,
@@ -132,12 +135,13 @@ public final class WarmUp {
     }
 
     /** Runs a complete warm-up. Blocks until its servers and files are gone. */
-    static void runOnce(Path temporary, Duration roundDelayMax)
+    static void runOnce(Path temporary, SpareCpu cpu)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         try (WarmUpDirectory directory = WarmUpDirectory.create(temporary)) {
-            WarmUp warmUp = new WarmUp(directory.path());
+            cpu.await();
+            WarmUp warmUp = new WarmUp(directory.path(), cpu);
             try {
-                warmUp.play(roundDelayMax);
+                warmUp.play();
             } finally {
                 warmUp.end();
             }
@@ -174,9 +178,8 @@ public final class WarmUp {
         return port;
     }
 
-    private void play(Duration roundDelayMax)
+    private void play()
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
-        SpareCpu cpu = new SpareCpu(Path.of("/proc/stat"));
         int masterPort = start("master");
         int replicaPort = start("replica");
         int otherPort = start("other");
@@ -190,7 +193,6 @@ public final class WarmUp {
                 master.ask(set(i));
             }
             for (int round = 0; round < ROUNDS; round++) {
-                cpu.await(roundDelayMax);
                 throttled(() -> {
                     replica.ask("REPLICAOF NO ONE");
                     writePipelines(master);
@@ -289,7 +291,8 @@ public final class WarmUp {
         void run() throws IOException, InterruptedException;
     }
 
-    private static void throttled(Work work) throws IOException, InterruptedException {
+    private void throttled(Work work) throws IOException, InterruptedException {
+        cpu.await();
         long began = System.nanoTime();
         work.run();
         TimeUnit.NANOSECONDS.sleep(SLEEP_FACTOR * (System.nanoTime() - began));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,25 +21,28 @@ class SpareCpuTest {
     }
 
     @Test
-    void judgesOnlyTheTimeSinceThePreviousCall() throws IOException {
-        SpareCpu cpu = new SpareCpu(stat(0, 1_000_000, 0));
+    void judgesOnlyTheTimeSinceThePreviousSample() throws IOException {
+        SpareCpu cpu = new SpareCpu(stat(0, 1_000_000, 0), Duration.ZERO);
         stat(80, 1_000_020, 0);
         assertTrue(cpu.wasBusy());
         stat(150, 1_000_050, 0);
         assertFalse(cpu.wasBusy());
-        assertFalse(cpu.wasBusy(), "no time has passed");
+        stat(180, 1_000_050, 0);
+        assertFalse(cpu.wasBusy(), "the sample is too short");
+        stat(200, 1_000_050, 0);
+        assertTrue(cpu.wasBusy());
     }
 
     @Test
     void waitingForTheDiskIsIdleTime() throws IOException {
-        SpareCpu cpu = new SpareCpu(stat(0, 0, 0));
+        SpareCpu cpu = new SpareCpu(stat(0, 0, 0), Duration.ZERO);
         stat(10, 0, 90);
         assertFalse(cpu.wasBusy());
     }
 
     @Test
     void anUnknownMachineIsNeverBusy() throws IOException {
-        assertFalse(new SpareCpu(directory.resolve("missing")).wasBusy());
-        assertFalse(new SpareCpu(Files.writeString(directory.resolve("empty"), "")).wasBusy());
+        assertFalse(new SpareCpu(directory.resolve("missing"), Duration.ZERO).wasBusy());
+        assertFalse(new SpareCpu(Files.writeString(directory.resolve("empty"), ""), Duration.ZERO).wasBusy());
     }
 }
