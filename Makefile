@@ -49,7 +49,7 @@ try-alerts: ## Check that each Prometheus alert rule fires. Needs Prometheus; 2 
 	examples/monitoring/try-alerts.py $(ARGS)
 
 sim: ## Run the Sentinel simulation: all 10,000 seeds, or one with a transcript (SEED=42).
-	$(MVN) -q -Dquick -pl wire,sentinel-verticle test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false \
+	$(MVN) -q -Dquick -pl sentinel-verticle -am test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false \
 		$(if $(SEED),-Dvedette.sim.seed=$(SEED))
 
 demo: ## Run a master, two replicas, three sentinels and the console until Ctrl-C.
@@ -134,6 +134,6 @@ bench-churn: ## Master and replica memory after mixed writes; 30 min. ARGS="--ro
 bench-overwrites: bench/target/bench.jar ## String storage after sustained overwrites and deletes; 2 min. ARGS="keys operations".
 	$(BENCH_JAVA) dev.vedette.bench.Churn $(ARGS)
 
-bench/target/bench.jar: $(shell find wire store-verticle replication-verticle bench -path '*/src/main/*' -name '*.java')
+bench/target/bench.jar: $(shell find libraries store-verticle replication-verticle bench -path '*/src/main/*' -name '*.java')
 	$(MVN) -DskipTests -pl bench -am package
 	touch $@

@@ -13,7 +13,18 @@
   </licenses>
 
   <modules>
-    <module>wire</module>
+    <module>libraries/file</module>
+    <module>libraries/syntax</module>
+    <module>libraries/resp</module>
+    <module>libraries/testkit</module>
+    <module>libraries/rdb</module>
+    <module>libraries/net</module>
+    <module>libraries/tls</module>
+    <module>libraries/bus</module>
+    <module>libraries/metrics</module>
+    <module>libraries/config</module>
+    <module>libraries/commands</module>
+    <module>libraries/acl</module>
     <module>store-verticle</module>
     <module>replication-verticle</module>
     <module>sentinel-verticle</module>
@@ -56,8 +67,18 @@
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.7.0</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bc-jdk18on-bom</artifactId><version>1.87</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.14.5</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-acl</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId><version>${project.version}</version></dependency>

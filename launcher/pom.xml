@@ -16,6 +16,7 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-io_uring</artifactId><classifier>linux-x86_64</classifier></dependency>
@@ -26,7 +27,7 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>
@@ -34,7 +35,7 @@
     <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><scope>test</scope></dependency>
     <!-- Only tests use it directly here, but it cannot have test scope: sentinels need it at run time. -->
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId></dependency>
-    <!-- Dependencies of wire, repeated here to put them last: only unusual TLS files need these large, signed jars. -->
+    <!-- Dependencies of the TLS library, repeated here to put them last: only unusual TLS files need these large, signed jars. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>

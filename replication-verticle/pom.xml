@@ -11,9 +11,14 @@
   <name>Vedette: replication verticle</name>
 
   <dependencies>
-    <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
 </project>

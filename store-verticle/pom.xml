@@ -11,11 +11,20 @@
   <name>Vedette: store verticle</name>
 
   <dependencies>
-    <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-acl</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <!-- Lua 5.1 as a C library, for scripts; nothing but the library itself. -->
     <dependency><groupId>party.iroiro.luajava</groupId><artifactId>lua51-platform</artifactId><classifier>natives-desktop</classifier><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>

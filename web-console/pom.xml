@@ -11,13 +11,17 @@
   <name>Vedette: web console</name>
 
   <dependencies>
-    <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-common</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-health-check</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
 
     <!-- Browser libraries, served from the jars so that the page works offline. The page's URLs repeat these versions;
          PageTest fails if they differ. -->
@@ -31,7 +35,7 @@
 
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>wire</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -2,7 +2,7 @@ package dev.vedette.launcher;
 
 import dev.vedette.console.AccessOptions;
 import dev.vedette.console.api.Role;
-import dev.vedette.wire.file.ConfigurationFile;
+import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

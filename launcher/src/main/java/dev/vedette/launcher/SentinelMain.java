@@ -17,7 +17,7 @@ import dev.vedette.launcher.node.SentinelNode;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.ConfigReader;
 import dev.vedette.sentinel.config.SentinelConfig;
-import dev.vedette.wire.syntax.BytePath;
+import dev.vedette.syntax.BytePath;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

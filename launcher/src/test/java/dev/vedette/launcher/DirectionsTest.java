@@ -30,7 +30,7 @@ class DirectionsTest {
     private static final String REPLICATION = "dev.vedette.replication..";
     private static final String SENTINEL = "dev.vedette.sentinel..";
     private static final String CONSOLE = "dev.vedette.console..";
-    private static final String WIRE = "dev.vedette.wire..";
+    private static final String LIBRARIES = "dev.vedette.[wire|file|syntax|net|bus|metrics|config|commands|acl]..";
     private static final String LAUNCHER = "dev.vedette.launcher..";
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
 
@@ -38,7 +38,7 @@ class DirectionsTest {
     @Test
     void allModulesAreLookedAt() {
         JavaClasses classes = new ClassFileImporter().importPackages("dev.vedette");
-        for (String part : List.of(STORE, REPLICATION, SENTINEL, CONSOLE, WIRE, LAUNCHER, DECIDE)) {
+        for (String part : List.of(STORE, REPLICATION, SENTINEL, CONSOLE, LIBRARIES, LAUNCHER, DECIDE)) {
             assertTrue(classes.that(resideInAPackage(part)).size() > 5, part);
         }
     }
@@ -49,19 +49,19 @@ class DirectionsTest {
     static final ArchRule verticlesAreSiblings = slices().matching("dev.vedette.(store|replication|sentinel|console)..")
             .should()
             .notDependOnEachOther()
-            .because("they speak to one another in records of wire.bus");
+            .because("they communicate only through event-bus records");
 
     @ArchTest
-    static final ArchRule wireKnowsNobody = noClasses()
+    static final ArchRule librariesDependOnNoVerticle = noClasses()
             .that()
-            .resideInAPackage(WIRE)
+            .resideInAPackage(LIBRARIES)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(STORE, REPLICATION, SENTINEL, CONSOLE, LAUNCHER);
 
     @ArchTest
-    static final ArchRule wireHasNoVerticle =
-            noClasses().that().resideInAPackage(WIRE).should().beAssignableTo(Deployable.class);
+    static final ArchRule librariesContainNoVerticle =
+            noClasses().that().resideInAPackage(LIBRARIES).should().beAssignableTo(Deployable.class);
 
     @ArchTest
     static final ArchRule onlyTheLauncherSeesAll = noClasses()
@@ -87,7 +87,7 @@ class DirectionsTest {
             .resideInAPackage("dev.vedette.store.keyspace..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.vertx..", "io.netty..", WIRE);
+            .resideInAnyPackage("io.vertx..", "io.netty..", LIBRARIES);
 
     // ------------------------------------------------------------------ inside the others
 

@@ -3,8 +3,8 @@ package dev.vedette.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.Ports;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.vedette.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Quoting;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.vedette.launcher;
 
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.Ports;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

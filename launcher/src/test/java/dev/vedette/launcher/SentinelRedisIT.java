@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.nodes.Talk;
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.Ports;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

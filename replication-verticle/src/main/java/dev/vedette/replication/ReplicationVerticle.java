@@ -1,15 +1,15 @@
 package dev.vedette.replication;
 
+import dev.vedette.bus.local.LocalCodec;
+import dev.vedette.bus.local.ToReplication;
 import dev.vedette.replication.backlog.History;
 import dev.vedette.replication.bus.StoreClient;
 import dev.vedette.replication.bus.Traffic;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.replication.primary.Primary;
 import dev.vedette.replication.replica.Follower;
-import dev.vedette.wire.bus.LocalCodec;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.bus.ToReplication;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * master when the store requests it. Implements Redis 7.0's protocol (PSYNC2), so either end can be Redis.
  *
  * <p>Consumes {@link ToReplication} records at {@link NodeAddresses#replication()} and sends {@link
- * dev.vedette.wire.bus.ToStore} records. It must be deployed before the node's store sends its first record.
+ * dev.vedette.bus.local.ToStore} records. It must be deployed before the node's store sends its first record.
  */
 public final class ReplicationVerticle extends VerticleBase {
 

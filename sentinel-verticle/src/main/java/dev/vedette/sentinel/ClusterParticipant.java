@@ -1,16 +1,16 @@
 package dev.vedette.sentinel;
 
 import com.hazelcast.core.HazelcastInstance;
+import dev.vedette.bus.cluster.NodeName;
 import dev.vedette.sentinel.act.Cluster;
 import dev.vedette.sentinel.act.Reports;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.serve.SentinelServer;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.BallotCast;
 import dev.vedette.wire.bus.MasterSwitched;
-import dev.vedette.wire.bus.NodeName;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
-import dev.vedette.wire.syntax.ByteText;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -13,7 +13,7 @@ import dev.vedette.sentinel.decide.State;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.sentinel.serve.SentinelAccess;
-import dev.vedette.wire.syntax.BytePath;
+import dev.vedette.syntax.BytePath;
 import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.vedette.sentinel;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.sentinel.acl.AclUsers;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Persisted;
-import dev.vedette.wire.file.ConfigurationFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;

@@ -1,9 +1,9 @@
 package dev.vedette.store;
 
+import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.command.Timers;
 import dev.vedette.store.family.persistence.ShutdownPort;
-import dev.vedette.wire.bus.ToReplication;
 import dev.vedette.wire.tls.Encryption;
 import org.jspecify.annotations.Nullable;
 

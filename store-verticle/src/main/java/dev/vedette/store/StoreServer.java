@@ -1,5 +1,6 @@
 package dev.vedette.store;
 
+import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.change.ReplicationState;
@@ -37,7 +38,6 @@ import dev.vedette.store.snapshot.SnapshotEnvironment;
 import dev.vedette.store.snapshot.Snapshots;
 import dev.vedette.store.sync.FullSync;
 import dev.vedette.store.sync.ReplicationInbox;
-import dev.vedette.wire.bus.ToReplication;
 import io.vertx.core.Context;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,8 @@
 package dev.vedette.store;
 
+import dev.vedette.bus.local.LocalCodec;
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.appendonly.StoredPosition;
 import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.NodeFacts;
@@ -26,11 +29,8 @@ import dev.vedette.store.snapshot.ReplicationPoint;
 import dev.vedette.store.sync.ReplicationInbox;
 import dev.vedette.store.thread.NestedIteration;
 import dev.vedette.store.thread.Scheduling;
-import dev.vedette.wire.bus.LocalCodec;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.NodeAddresses;
-import dev.vedette.wire.bus.ToReplication;
-import dev.vedette.wire.bus.ToStore;
-import dev.vedette.wire.syntax.ByteText;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,12 +1,12 @@
 package dev.vedette.store;
 
+import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.bus.ToReplication;
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

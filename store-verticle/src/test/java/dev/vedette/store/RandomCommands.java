@@ -2,9 +2,9 @@ package dev.vedette.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.wire.rdb.RealRedis;
+import dev.vedette.testkit.RealRedis;
+import dev.vedette.testkit.ReplyText;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.ReplyText;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import java.net.Socket;

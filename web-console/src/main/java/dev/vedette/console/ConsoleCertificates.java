@@ -1,6 +1,6 @@
 package dev.vedette.console;
 
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.CertificateInfo;
 import dev.vedette.wire.tls.CertificateWatch;
 import dev.vedette.wire.tls.Encryption;

@@ -1,5 +1,6 @@
 package dev.vedette.console;
 
+import dev.vedette.bus.cluster.ClusterBus;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.history.Recorder;
 import dev.vedette.console.observe.ClusterState;
@@ -11,7 +12,6 @@ import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SentinelPoller;
 import dev.vedette.console.show.ConsoleServer;
 import dev.vedette.console.show.Shell;
-import dev.vedette.wire.bus.ClusterBus;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;

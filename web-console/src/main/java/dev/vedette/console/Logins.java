@@ -1,7 +1,7 @@
 package dev.vedette.console;
 
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

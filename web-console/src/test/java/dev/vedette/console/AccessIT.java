@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.api.Role;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.bus.NodeStatus;
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.Ports;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.testing.Eventually;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;

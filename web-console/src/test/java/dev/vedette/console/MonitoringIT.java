@@ -3,9 +3,9 @@ package dev.vedette.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.PrometheusText;
 import dev.vedette.wire.bus.NodeStatus;
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.PrometheusText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

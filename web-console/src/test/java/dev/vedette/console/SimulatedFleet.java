@@ -1,7 +1,7 @@
 package dev.vedette.console;
 
+import dev.vedette.testkit.Ports;
 import dev.vedette.wire.bus.NodeStatus;
-import dev.vedette.wire.testing.Ports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

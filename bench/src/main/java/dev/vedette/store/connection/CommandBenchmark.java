@@ -2,6 +2,7 @@ package dev.vedette.store.connection;
 
 import dev.vedette.bench.MicroBenchmark;
 import dev.vedette.bench.Names;
+import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.ServerEnvironment;
 import dev.vedette.store.StoreServer;
 import dev.vedette.store.command.Dispatcher;
@@ -11,7 +12,6 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.bus.ToReplication;
 import dev.vedette.wire.resp.RespEncoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.State;
 
 /**
  * Measures request parsing in batches of 64 commands. Compares the store's parser with the simpler decoder in {@code
- * wire}, which copies its arguments. This class is in the store's package because the parser is not public.
+ * resp}, which copies its arguments. This class is in the store's package because the parser is not public.
  *
  * <p>{@code make bench-micro ONLY=RequestParserBenchmark}
  */
@@ -100,7 +100,7 @@ public class RequestParserBenchmark extends MicroBenchmark {
         return parse(inline);
     }
 
-    /** GET, parsed by the decoder in {@code wire}. */
+    /** GET, parsed by the decoder in {@code resp}. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public int wireGet() throws RespFormatException {

@@ -6,7 +6,7 @@ import dev.vedette.launcher.config.CommandLine;
 import dev.vedette.launcher.system.DirectoryLock;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

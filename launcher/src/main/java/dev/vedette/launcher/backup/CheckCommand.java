@@ -6,7 +6,7 @@ import static dev.vedette.launcher.backup.DurableFiles.parent;
 import dev.vedette.launcher.backup.FileReport.Damage;
 import dev.vedette.launcher.system.DirectoryLock;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.vedette.launcher.node.Folders;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

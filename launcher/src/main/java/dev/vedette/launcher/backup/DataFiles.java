@@ -4,9 +4,9 @@ import static dev.vedette.launcher.backup.DurableFiles.name;
 
 import dev.vedette.store.appendonly.Manifest;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Quoting;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,11 +1,11 @@
 package dev.vedette.launcher.backup;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
 import dev.vedette.wire.rdb.RdbStream;
 import dev.vedette.wire.rdb.RdbVisitor;
-import dev.vedette.wire.syntax.ByteText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,6 +1,6 @@
 package dev.vedette.launcher.backup;
 
-import dev.vedette.wire.file.ConfigurationFile;
+import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 

@@ -1,10 +1,10 @@
 package dev.vedette.launcher.cluster;
 
+import dev.vedette.bus.seal.ClusterSecret;
+import dev.vedette.bus.seal.Seal;
 import dev.vedette.launcher.config.ClusterKeyFile;
-import dev.vedette.wire.seal.ClusterSecret;
-import dev.vedette.wire.seal.Seal;
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.CertificateWatch;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsInfo;

@@ -4,7 +4,7 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
-import dev.vedette.wire.bus.ClusterBus;
+import dev.vedette.bus.cluster.ClusterBus;
 import dev.vedette.wire.bus.NodeStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,6 +1,6 @@
 package dev.vedette.launcher.cluster;
 
-import dev.vedette.wire.bus.ClusterBus;
+import dev.vedette.bus.cluster.ClusterBus;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.bus.NodeStatus;

@@ -1,7 +1,7 @@
 package dev.vedette.launcher.config;
 
-import dev.vedette.wire.syntax.Quoting;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.syntax.Words;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.vedette.launcher.config;
 
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.vedette.launcher.log;
 
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.text.MessageFormat;

@@ -1,7 +1,7 @@
 package dev.vedette.launcher.log;
 
 import dev.vedette.launcher.system.UnixDatagram;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.ZonedDateTime;

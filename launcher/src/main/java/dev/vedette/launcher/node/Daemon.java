@@ -1,8 +1,8 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.ProcessWords;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ProcessWords;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.wire.file.Resources;
+import dev.vedette.file.Resources;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Words;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Words;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,10 +1,10 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.syntax.Words;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
-import dev.vedette.wire.syntax.Words;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetAddress;

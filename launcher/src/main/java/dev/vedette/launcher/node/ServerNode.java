@@ -1,5 +1,6 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.bus.cluster.NodeName;
 import dev.vedette.launcher.cluster.ClusterMember;
 import dev.vedette.launcher.cluster.ClusterPresence;
 import dev.vedette.launcher.cluster.NodeClient;
@@ -14,7 +15,6 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.role.ReplicationSettings;
 import dev.vedette.wire.bus.NodeAddresses;
-import dev.vedette.wire.bus.NodeName;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

@@ -1,8 +1,8 @@
 package dev.vedette.launcher.system;
 
 import dev.vedette.store.machine.SystemCall;
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;

@@ -1,8 +1,8 @@
 package dev.vedette.launcher.backup;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.rdb.RdbWriter;
 import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.syntax.ByteText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.launcher.nodes.Maker;
 import dev.vedette.launcher.nodes.Node;
 import dev.vedette.launcher.nodes.Talk;
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -7,7 +7,7 @@ import dev.vedette.launcher.nodes.Maker;
 import dev.vedette.launcher.nodes.Node;
 import dev.vedette.launcher.nodes.Servers;
 import dev.vedette.launcher.nodes.Talk;
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;

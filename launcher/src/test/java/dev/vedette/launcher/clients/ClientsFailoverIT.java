@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.Ask;
 import dev.vedette.launcher.nodes.Node;
-import dev.vedette.wire.testing.Certificates;
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Eventually;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

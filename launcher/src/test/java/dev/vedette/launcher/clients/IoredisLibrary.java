@@ -2,7 +2,7 @@ package dev.vedette.launcher.clients;
 
 import dev.vedette.launcher.NpmProject;
 import dev.vedette.launcher.RunningProgram;
-import dev.vedette.wire.testing.Certificates;
+import dev.vedette.testkit.Certificates;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,6 +1,6 @@
 package dev.vedette.launcher.clients;
 
-import dev.vedette.wire.testing.Certificates;
+import dev.vedette.testkit.Certificates;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;

@@ -1,6 +1,6 @@
 package dev.vedette.launcher.clients;
 
-import dev.vedette.wire.testing.Certificates;
+import dev.vedette.testkit.Certificates;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.vedette.launcher.clients;
 
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.bus.cluster.ClusterBus;
 import dev.vedette.launcher.config.ClusterKeyFile;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.OpenSslTool;
 import dev.vedette.wire.bus.BallotCast;
-import dev.vedette.wire.bus.ClusterBus;
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.OpenSslTool;
 import dev.vedette.wire.tls.TlsInfo;
 import java.io.IOException;
 import java.nio.file.Files;

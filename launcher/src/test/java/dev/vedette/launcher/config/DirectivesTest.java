@@ -76,7 +76,8 @@ class DirectivesTest {
     /** Main code in which a name can stand that is obeyed. */
     private static String code() throws IOException {
         StringBuilder code = new StringBuilder();
-        for (String module : List.of("store-verticle", "launcher", "wire")) {
+        for (String module :
+                List.of("store-verticle", "launcher", "libraries/tls", "libraries/acl", "libraries/config")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
                 for (Path file : files.filter(path -> path.toString().endsWith(".java"))
                         .filter(path -> !path.endsWith("MissingFeatures.java"))

@@ -1,7 +1,7 @@
 package dev.vedette.launcher.hosts;
 
 import dev.vedette.launcher.RunningProgram;
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

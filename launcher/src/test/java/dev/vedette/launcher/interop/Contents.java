@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.launcher.nodes.Node;
 import dev.vedette.launcher.nodes.Talk;
+import dev.vedette.testkit.ReplyText;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.ReplyText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.vedette.launcher.interop;
 
 import dev.vedette.launcher.nodes.Node;
 import dev.vedette.launcher.nodes.Talk;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.testing.Eventually;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.vedette.launcher.model;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.vedette.launcher.nodes.Talk;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.testing.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

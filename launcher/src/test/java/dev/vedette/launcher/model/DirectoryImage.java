@@ -1,6 +1,6 @@
 package dev.vedette.launcher.model;
 
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.vedette.launcher.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

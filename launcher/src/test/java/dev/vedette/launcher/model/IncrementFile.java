@@ -1,6 +1,6 @@
 package dev.vedette.launcher.model;
 
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

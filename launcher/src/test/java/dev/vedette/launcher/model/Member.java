@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.DataNotLoadedException;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

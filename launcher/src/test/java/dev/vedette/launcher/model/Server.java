@@ -6,7 +6,7 @@ import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.vedette.launcher.nodes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.Ports;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;

@@ -5,8 +5,8 @@ public final class Ports {
 
     private Ports() {}
 
-    /** The same as {@link dev.vedette.wire.testing.Ports#reserve}, which new tests use. */
+    /** The same as {@link dev.vedette.testkit.Ports#reserve}, which new tests use. */
     public static int free() {
-        return dev.vedette.wire.testing.Ports.reserve();
+        return dev.vedette.testkit.Ports.reserve();
     }
 }

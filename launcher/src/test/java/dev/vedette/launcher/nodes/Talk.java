@@ -1,10 +1,10 @@
 package dev.vedette.launcher.nodes;
 
+import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
-import dev.vedette.wire.testing.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;

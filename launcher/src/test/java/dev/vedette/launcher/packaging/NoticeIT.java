@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class NoticeIT {
 
     private static final Path LIB = Path.of("target", "dist", "lib");
-    private static final String OWN_JARS = "{launcher,wire,web-console,*-verticle}.jar";
+    private static final String OWN_JARS = "{launcher,vedette-*,web-console,*-verticle}.jar";
     private static final Pattern ENTRY = Pattern.compile("(?m)^  (\\S+\\.jar) ");
 
     @Test

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vedette.launcher.RunningProgram;
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.Ports;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vedette.launcher.RunningProgram;
-import dev.vedette.wire.testing.Certificates;
-import dev.vedette.wire.testing.Eventually;
-import dev.vedette.wire.testing.OpenSslTool;
+import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.OpenSslTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

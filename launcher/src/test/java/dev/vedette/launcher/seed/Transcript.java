@@ -1,8 +1,8 @@
 package dev.vedette.launcher.seed;
 
 import dev.vedette.launcher.nodes.Node;
-import dev.vedette.wire.syntax.Words;
-import dev.vedette.wire.testing.Ports;
+import dev.vedette.syntax.Words;
+import dev.vedette.testkit.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;

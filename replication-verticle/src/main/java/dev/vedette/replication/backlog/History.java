@@ -1,8 +1,8 @@
 package dev.vedette.replication.backlog;
 
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToReplication.ChangeBatch;
-import dev.vedette.wire.bus.ToReplication.IdentityChanged;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToReplication.ChangeBatch;
+import dev.vedette.bus.local.ToReplication.IdentityChanged;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;

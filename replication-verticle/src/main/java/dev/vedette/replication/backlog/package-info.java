@@ -1,7 +1,7 @@
 /**
  * The replication backlog, shared by all replicas.
  *
- * <p>Input: the bytes of each {@link dev.vedette.wire.bus.ToReplication.ChangeBatch}. Output: zero-copy slices, read
+ * <p>Input: the bytes of each {@link dev.vedette.bus.local.ToReplication.ChangeBatch}. Output: zero-copy slices, read
  * through one cursor per replica. The replication verticle's context owns the backlog. A slice's bytes never change, so
  * any thread may write it to a socket.
  */

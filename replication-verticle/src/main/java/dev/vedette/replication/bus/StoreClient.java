@@ -1,7 +1,7 @@
 package dev.vedette.replication.bus;
 
-import dev.vedette.wire.bus.LocalCodec;
-import dev.vedette.wire.bus.ToStore;
+import dev.vedette.bus.local.LocalCodec;
+import dev.vedette.bus.local.ToStore;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;

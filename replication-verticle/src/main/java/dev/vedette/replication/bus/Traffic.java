@@ -1,6 +1,6 @@
 package dev.vedette.replication.bus;
 
-import dev.vedette.wire.bus.ToStore;
+import dev.vedette.bus.local.ToStore;
 
 /**
  * Counts replication bytes and reports them to the store for INFO (total_net_repl_input_bytes and

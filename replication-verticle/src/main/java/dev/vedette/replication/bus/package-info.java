@@ -1,5 +1,5 @@
 /**
- * Sends messages to the node's store. Input: {@link dev.vedette.wire.bus.ToStore} records. Output: event-bus messages
+ * Sends messages to the node's store. Input: {@link dev.vedette.bus.local.ToStore} records. Output: event-bus messages
  * and futures for their replies. Used on the replication verticle's context.
  */
 @NullMarked

@@ -2,10 +2,10 @@ package dev.vedette.replication.primary;
 
 import static java.lang.System.Logger.Level.INFO;
 
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.bus.ToStore;
 
 /** Decides how much of the stream the backlog retains, and reports its memory use to the store. */
 final class BacklogKeeper {

@@ -1,7 +1,7 @@
 package dev.vedette.replication.primary;
 
+import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.wire.bus.StreamIdentity;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

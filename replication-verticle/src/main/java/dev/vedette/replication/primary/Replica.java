@@ -1,10 +1,10 @@
 package dev.vedette.replication.primary;
 
+import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.bus.local.ToReplication.ReplicaLink;
+import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.bus.Traffic;
-import dev.vedette.wire.bus.ReplicaSocket;
-import dev.vedette.wire.bus.ToReplication.ReplicaLink;
-import dev.vedette.wire.bus.ToStore.ReplicaStatus;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

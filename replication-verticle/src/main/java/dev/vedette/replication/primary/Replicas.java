@@ -2,9 +2,9 @@ package dev.vedette.replication.primary;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.node.NodeServices;
-import dev.vedette.wire.bus.ToStore;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -1,8 +1,8 @@
 package dev.vedette.replication.primary;
 
-import dev.vedette.wire.bus.SnapshotContents;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToStore.SnapshotTarget;
+import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToStore.SnapshotTarget;
 import io.netty.buffer.ByteBuf;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;

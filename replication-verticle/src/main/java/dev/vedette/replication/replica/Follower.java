@@ -4,12 +4,12 @@ import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.ToReplication.Follow;
+import dev.vedette.bus.local.ToReplication.TailWanted;
+import dev.vedette.bus.local.ToStore;
+import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.bus.ToReplication.Follow;
-import dev.vedette.wire.bus.ToReplication.TailWanted;
-import dev.vedette.wire.bus.ToStore;
-import dev.vedette.wire.bus.ToStore.LinkState;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

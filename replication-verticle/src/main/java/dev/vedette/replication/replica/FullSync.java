@@ -3,10 +3,10 @@ package dev.vedette.replication.replica;
 import static dev.vedette.replication.node.NodeServices.reason;
 import static java.lang.System.Logger.Level.INFO;
 
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToStore;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

@@ -3,9 +3,9 @@ package dev.vedette.replication.replica;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.syntax.ByteText;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

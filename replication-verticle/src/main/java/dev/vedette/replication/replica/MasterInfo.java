@@ -1,6 +1,6 @@
 package dev.vedette.replication.replica;
 
-import dev.vedette.wire.bus.StreamIdentity;
+import dev.vedette.bus.local.StreamIdentity;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package dev.vedette.replication.replica;
 
+import dev.vedette.net.HostNames;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespFormatException;
-import dev.vedette.wire.socket.HostNames;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,9 +2,9 @@ package dev.vedette.replication.replica;
 
 import static dev.vedette.replication.node.NodeServices.reason;
 
+import dev.vedette.bus.local.ToReplication.Follow;
+import dev.vedette.net.HostNames;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.bus.ToReplication.Follow;
-import dev.vedette.wire.socket.HostNames;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

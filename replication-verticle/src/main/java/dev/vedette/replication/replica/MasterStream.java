@@ -1,8 +1,8 @@
 package dev.vedette.replication.replica;
 
+import dev.vedette.bus.local.StreamFeed;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.bus.StoreClient;
-import dev.vedette.wire.bus.StreamFeed;
-import dev.vedette.wire.bus.ToStore;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 

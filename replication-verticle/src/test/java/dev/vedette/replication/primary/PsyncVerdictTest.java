@@ -2,8 +2,8 @@ package dev.vedette.replication.primary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.wire.bus.StreamIdentity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

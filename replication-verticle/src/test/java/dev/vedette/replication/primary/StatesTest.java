@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.wire.bus.SnapshotContents;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToStore.SnapshotTarget;
+import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToStore.SnapshotTarget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.List;

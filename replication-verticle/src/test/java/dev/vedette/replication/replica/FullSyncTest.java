@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.vedette.bus.local.LocalCodec;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.TestConfig;
 import dev.vedette.replication.backlog.History;
 import dev.vedette.replication.bus.StoreClient;
 import dev.vedette.replication.bus.Traffic;
 import dev.vedette.replication.node.NodeServices;
-import dev.vedette.wire.bus.LocalCodec;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToStore;
 import dev.vedette.wire.rdb.RdbSource;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;

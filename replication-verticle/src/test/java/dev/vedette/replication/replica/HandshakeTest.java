@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.replication.TestConfig;
 import dev.vedette.replication.replica.Handshake.Step;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.bus.StreamIdentity;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

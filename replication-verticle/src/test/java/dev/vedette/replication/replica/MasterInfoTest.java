@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.wire.bus.StreamIdentity;
+import dev.vedette.bus.local.StreamIdentity;
 import org.junit.jupiter.api.Test;
 
 class MasterInfoTest {

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.replication.TestConfig;
-import dev.vedette.wire.bus.ToReplication.Follow;
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;

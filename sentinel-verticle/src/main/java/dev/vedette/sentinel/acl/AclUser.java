@@ -1,9 +1,9 @@
 package dev.vedette.sentinel.acl;
 
-import dev.vedette.wire.syntax.AclRule;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Glob;
-import dev.vedette.wire.syntax.PasswordHash;
+import dev.vedette.syntax.AclRule;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Glob;
+import dev.vedette.syntax.PasswordHash;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

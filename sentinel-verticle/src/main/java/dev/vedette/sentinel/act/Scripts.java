@@ -1,8 +1,8 @@
 package dev.vedette.sentinel.act;
 
 import dev.vedette.sentinel.serve.SentinelAccess;
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ProcessWords;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ProcessWords;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

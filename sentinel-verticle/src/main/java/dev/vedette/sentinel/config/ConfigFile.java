@@ -1,8 +1,8 @@
 package dev.vedette.sentinel.config;
 
-import dev.vedette.wire.file.ConfigurationFile;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.ConfigLines;
+import dev.vedette.file.ConfigurationFile;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

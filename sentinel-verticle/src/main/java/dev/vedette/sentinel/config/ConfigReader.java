@@ -2,12 +2,12 @@ package dev.vedette.sentinel.config;
 
 import dev.vedette.sentinel.config.SentinelSettings.Address;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.ConfigLines;
-import dev.vedette.wire.syntax.PathGlob;
-import dev.vedette.wire.syntax.UnreadableTextException;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
+import dev.vedette.syntax.PathGlob;
+import dev.vedette.syntax.UnreadableTextException;
+import dev.vedette.syntax.Words;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package dev.vedette.sentinel.config;
 
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.ConfigLines;
-import dev.vedette.wire.syntax.Quoting;
-import dev.vedette.wire.syntax.UnreadableTextException;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.syntax.UnreadableTextException;
+import dev.vedette.syntax.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

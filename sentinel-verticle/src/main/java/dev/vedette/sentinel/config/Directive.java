@@ -1,6 +1,6 @@
 package dev.vedette.sentinel.config;
 
-import dev.vedette.wire.syntax.Quoting;
+import dev.vedette.syntax.Quoting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

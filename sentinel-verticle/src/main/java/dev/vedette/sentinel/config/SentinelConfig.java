@@ -1,6 +1,6 @@
 package dev.vedette.sentinel.config;
 
-import dev.vedette.wire.syntax.BytePath;
+import dev.vedette.syntax.BytePath;
 import dev.vedette.wire.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package dev.vedette.sentinel.observe;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
-import dev.vedette.wire.syntax.ByteText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;

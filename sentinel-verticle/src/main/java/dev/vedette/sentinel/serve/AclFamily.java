@@ -2,12 +2,12 @@ package dev.vedette.sentinel.serve;
 
 import static dev.vedette.sentinel.serve.Command.command;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.sentinel.acl.AclUser;
 import dev.vedette.sentinel.acl.AclUsers;
-import dev.vedette.wire.file.ConfigurationFile;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.ConfigLines;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

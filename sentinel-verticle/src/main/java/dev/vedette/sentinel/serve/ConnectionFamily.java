@@ -4,9 +4,9 @@ import static dev.vedette.sentinel.serve.Command.command;
 
 import dev.vedette.sentinel.acl.AclUser;
 import dev.vedette.sentinel.acl.AclUsers;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.RedisVersion;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

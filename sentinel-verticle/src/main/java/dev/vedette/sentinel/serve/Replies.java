@@ -1,7 +1,7 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package dev.vedette.sentinel.serve;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Rules;
-import dev.vedette.wire.syntax.Glob;
+import dev.vedette.syntax.Glob;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;

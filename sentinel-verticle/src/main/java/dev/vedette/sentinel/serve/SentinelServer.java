@@ -1,15 +1,15 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.net.AcceptPause;
 import dev.vedette.sentinel.acl.AclUser;
 import dev.vedette.sentinel.acl.AclUsers;
 import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Glob;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespFormatException;
-import dev.vedette.wire.socket.AcceptPause;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Glob;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,6 +1,6 @@
 package dev.vedette.sentinel.serve;
 
-import dev.vedette.wire.bus.ReplicaSocket;
+import dev.vedette.bus.local.ReplicaSocket;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger;

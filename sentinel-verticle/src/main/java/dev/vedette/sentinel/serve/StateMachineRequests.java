@@ -1,8 +1,8 @@
 package dev.vedette.sentinel.serve;
 
 import dev.vedette.sentinel.decide.Effect;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards client commands to the state machine and converts its results into replies. */

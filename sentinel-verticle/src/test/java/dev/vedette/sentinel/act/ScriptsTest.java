@@ -3,7 +3,7 @@ package dev.vedette.sentinel.act;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;

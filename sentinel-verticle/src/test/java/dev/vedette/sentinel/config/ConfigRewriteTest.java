@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.sentinel.config.ConfigReader.Outcome;
 import dev.vedette.sentinel.config.SentinelSettings.Address;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.wire.testing.Eventually;
+import dev.vedette.testkit.Eventually;
 import io.vertx.core.Vertx;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

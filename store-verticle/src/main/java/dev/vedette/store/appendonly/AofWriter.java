@@ -1,9 +1,9 @@
 package dev.vedette.store.appendonly;
 
+import dev.vedette.file.FileErrors;
 import dev.vedette.store.appendonly.DiskProgress.Policy;
 import dev.vedette.store.thread.Scheduling;
-import dev.vedette.wire.file.FileErrors;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

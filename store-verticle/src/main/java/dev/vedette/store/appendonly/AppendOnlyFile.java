@@ -3,6 +3,7 @@ package dev.vedette.store.appendonly;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.file.FileErrors;
 import dev.vedette.store.appendonly.DiskProgress.Policy;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.change.ReplicationState;
@@ -11,7 +12,6 @@ import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.snapshot.BaseFile;
 import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
-import dev.vedette.wire.file.FileErrors;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,8 +1,8 @@
 package dev.vedette.store.appendonly;
 
+import dev.vedette.file.FileErrors;
 import dev.vedette.store.thread.Scheduling;
-import dev.vedette.wire.file.FileErrors;
-import dev.vedette.wire.syntax.BytePath;
+import dev.vedette.syntax.BytePath;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package dev.vedette.store.appendonly;
 
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Quoting;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.syntax.Words;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.vedette.store.appendonly;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.vedette.wire.file.FileErrors;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.file.FileErrors;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,13 +1,13 @@
 package dev.vedette.store.change;
 
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToStore.BacklogState;
+import dev.vedette.bus.local.ToStore.LinkState;
+import dev.vedette.bus.local.ToStore.LostWrites;
+import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.bus.local.ToStore.ReplicaStatus;
+import dev.vedette.bus.local.ToStore.SyncCounts;
 import dev.vedette.store.machine.Entropy;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToStore.BacklogState;
-import dev.vedette.wire.bus.ToStore.LinkState;
-import dev.vedette.wire.bus.ToStore.LostWrites;
-import dev.vedette.wire.bus.ToStore.ReplicaProgress;
-import dev.vedette.wire.bus.ToStore.ReplicaStatus;
-import dev.vedette.wire.bus.ToStore.SyncCounts;
 import io.vertx.core.net.NetSocket;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.vedette.store.command;
 
+import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.bus.ToStore.LinkState;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.vedette.store.command;
 
-import dev.vedette.wire.file.Resources;
+import dev.vedette.file.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

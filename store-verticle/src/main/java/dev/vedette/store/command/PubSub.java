@@ -3,7 +3,7 @@ package dev.vedette.store.command;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.syntax.Glob;
+import dev.vedette.syntax.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
 package dev.vedette.store.config;
 
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Quoting;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.vedette.store.config;
 
 import dev.vedette.store.config.Directive.Trait;
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.ConfigLines;
-import dev.vedette.wire.syntax.PathGlob;
-import dev.vedette.wire.syntax.UnreadableTextException;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
+import dev.vedette.syntax.PathGlob;
+import dev.vedette.syntax.UnreadableTextException;
+import dev.vedette.syntax.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

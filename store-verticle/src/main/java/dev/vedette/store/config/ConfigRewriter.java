@@ -1,12 +1,12 @@
 package dev.vedette.store.config;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.store.config.Syntax.RewriteLine;
-import dev.vedette.wire.file.ConfigurationFile;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.ConfigLines;
-import dev.vedette.wire.syntax.Quoting;
-import dev.vedette.wire.syntax.UnreadableTextException;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.syntax.UnreadableTextException;
+import dev.vedette.syntax.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -19,7 +19,7 @@ import static dev.vedette.store.config.Directive.unsigned;
 import static dev.vedette.store.config.Directive.yesNo;
 
 import dev.vedette.store.config.PlainSyntax.Notation;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.vedette.store.config;
 
-import dev.vedette.wire.syntax.Quoting;
+import dev.vedette.syntax.Quoting;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

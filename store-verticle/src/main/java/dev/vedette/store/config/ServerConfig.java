@@ -1,9 +1,9 @@
 package dev.vedette.store.config;
 
 import dev.vedette.store.config.Directive.Trait;
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Glob;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Glob;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

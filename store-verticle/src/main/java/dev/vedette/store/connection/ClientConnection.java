@@ -1,9 +1,9 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.bus.ReplicaSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandler;

@@ -1,13 +1,13 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.net.AcceptPause;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.bus.ReplicaSocket;
-import dev.vedette.wire.socket.AcceptPause;
 import dev.vedette.wire.tls.Encryption;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.NotSslRecordException;

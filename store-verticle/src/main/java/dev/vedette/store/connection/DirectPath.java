@@ -1,6 +1,6 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.wire.bus.ReplicaSocket;
+import dev.vedette.bus.local.ReplicaSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

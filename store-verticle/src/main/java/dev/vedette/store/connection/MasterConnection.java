@@ -1,12 +1,12 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.bus.StreamIdentity;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;

@@ -3,7 +3,7 @@ package dev.vedette.store.connection;
 import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.StringValue;
 import dev.vedette.store.session.Args;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.Words;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

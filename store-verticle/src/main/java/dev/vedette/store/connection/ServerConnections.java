@@ -1,11 +1,11 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.net.HostNames;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
-import dev.vedette.wire.socket.HostNames;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,8 +1,8 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.wire.syntax.BytePath;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.SpelledPath;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.SpelledPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.vedette.store.load;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.file.FileErrors;
 import dev.vedette.store.appendonly.StoredFiles;
 import dev.vedette.store.appendonly.StoredPosition;
 import dev.vedette.store.command.Dispatcher;
@@ -12,7 +13,6 @@ import dev.vedette.store.connection.FileFeed;
 import dev.vedette.store.role.TailRecovery;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
-import dev.vedette.wire.file.FileErrors;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.vedette.store.load;
 
+import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Dispatcher;
@@ -7,7 +8,6 @@ import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
-import dev.vedette.wire.bus.ToStore.LinkState;
 import java.lang.System.Logger.Level;
 
 /**

@@ -2,12 +2,12 @@ package dev.vedette.store.load;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.file.FileErrors;
 import dev.vedette.store.appendonly.StoredFiles;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.connection.FileFeed;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
-import dev.vedette.wire.file.FileErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package dev.vedette.store.lua;
 
-import dev.vedette.wire.file.Resources;
+import dev.vedette.file.Resources;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.vedette.store.machine;
 
-import dev.vedette.wire.file.Resources;
+import dev.vedette.file.Resources;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 

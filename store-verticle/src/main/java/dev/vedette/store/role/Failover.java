@@ -1,10 +1,10 @@
 package dev.vedette.store.role;
 
+import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.store.command.Pauses;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.command.Timers;
-import dev.vedette.wire.bus.ToStore.ReplicaProgress;
-import dev.vedette.wire.bus.ToStore.ReplicaStatus;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 

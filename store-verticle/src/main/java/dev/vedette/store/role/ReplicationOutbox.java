@@ -1,10 +1,10 @@
 package dev.vedette.store.role;
 
+import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.change.ReplicationState;
-import dev.vedette.wire.bus.ReplicaSocket;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToReplication;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;

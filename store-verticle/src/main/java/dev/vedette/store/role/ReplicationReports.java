@@ -1,5 +1,7 @@
 package dev.vedette.store.role;
 
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
@@ -7,8 +9,6 @@ import dev.vedette.store.command.ServerState;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.bus.ToReplication;
-import dev.vedette.wire.bus.ToStore;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;

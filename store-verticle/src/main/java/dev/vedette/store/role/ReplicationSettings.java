@@ -2,8 +2,8 @@ package dev.vedette.store.role;
 
 import dev.vedette.store.config.OutputLimit;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.syntax.SpelledPath;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.syntax.SpelledPath;
 import dev.vedette.wire.tls.Encryption;
 import java.io.IOException;
 import java.io.UncheckedIOException;

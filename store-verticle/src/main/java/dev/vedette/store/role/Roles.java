@@ -1,14 +1,14 @@
 package dev.vedette.store.role;
 
+import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.bus.ReplicaSocket;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToReplication;
-import dev.vedette.wire.bus.ToStore;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;

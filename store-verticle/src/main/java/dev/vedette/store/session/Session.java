@@ -1,6 +1,6 @@
 package dev.vedette.store.session;
 
-import dev.vedette.wire.bus.SnapshotContents;
+import dev.vedette.bus.local.SnapshotContents;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.vedette.store.snapshot;
 
-import dev.vedette.wire.file.FileErrors;
+import dev.vedette.file.FileErrors;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

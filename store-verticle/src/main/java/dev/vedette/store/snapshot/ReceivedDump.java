@@ -3,8 +3,8 @@ package dev.vedette.store.snapshot;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.file.FileErrors;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.file.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,17 +2,17 @@ package dev.vedette.store.snapshot;
 
 import static java.lang.System.Logger.Level.ERROR;
 
+import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToReplication.SnapshotDone;
+import dev.vedette.bus.local.ToStore.SnapshotCancel;
+import dev.vedette.bus.local.ToStore.SnapshotCredit;
+import dev.vedette.bus.local.ToStore.SnapshotRequest;
+import dev.vedette.bus.local.ToStore.SnapshotTarget;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.wire.bus.SnapshotContents;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToReplication;
-import dev.vedette.wire.bus.ToReplication.SnapshotDone;
-import dev.vedette.wire.bus.ToStore.SnapshotCancel;
-import dev.vedette.wire.bus.ToStore.SnapshotCredit;
-import dev.vedette.wire.bus.ToStore.SnapshotRequest;
-import dev.vedette.wire.bus.ToStore.SnapshotTarget;
-import dev.vedette.wire.syntax.SpelledPath;
+import dev.vedette.syntax.SpelledPath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the snapshots that the replication verticle requests through {@link dev.vedette.wire.bus.ToStore}. Several may
+ * Takes the snapshots that the replication verticle requests through {@link dev.vedette.bus.local.ToStore}. Several may
  * run at once, each with its own snapshot point. Runs on the event loop.
  */
 public final class Snapshots {

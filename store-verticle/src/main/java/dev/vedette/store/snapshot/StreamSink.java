@@ -1,7 +1,7 @@
 package dev.vedette.store.snapshot;
 
-import dev.vedette.wire.bus.ToReplication;
-import dev.vedette.wire.bus.ToReplication.SnapshotChunk;
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToReplication.SnapshotChunk;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;

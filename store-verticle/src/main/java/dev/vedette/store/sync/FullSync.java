@@ -1,5 +1,7 @@
 package dev.vedette.store.sync;
 
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.connection.MasterConnection;
@@ -12,8 +14,6 @@ import dev.vedette.store.snapshot.LoadedDump;
 import dev.vedette.store.snapshot.ReceivedDump;
 import dev.vedette.store.snapshot.ReplicationPoint;
 import dev.vedette.store.snapshot.Saving;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToStore;
 import dev.vedette.wire.rdb.RdbSource;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;

@@ -1,5 +1,9 @@
 package dev.vedette.store.sync;
 
+import dev.vedette.bus.local.LocalCodec;
+import dev.vedette.bus.local.StreamFeed;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.connection.MasterConnection;
 import dev.vedette.store.family.scripting.Scripting;
@@ -7,10 +11,6 @@ import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.ReplicationReports;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.snapshot.Snapshots;
-import dev.vedette.wire.bus.LocalCodec;
-import dev.vedette.wire.bus.StreamFeed;
-import dev.vedette.wire.bus.StreamIdentity;
-import dev.vedette.wire.bus.ToStore;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;

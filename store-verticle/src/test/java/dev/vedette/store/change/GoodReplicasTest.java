@@ -2,8 +2,8 @@ package dev.vedette.store.change;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.wire.bus.ToStore.ReplicaProgress;
-import dev.vedette.wire.bus.ToStore.ReplicaStatus;
+import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import org.junit.jupiter.api.Test;
 
 class GoodReplicasTest {

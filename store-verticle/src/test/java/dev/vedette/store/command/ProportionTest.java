@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.testing.Eventually;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.function.IntFunction;

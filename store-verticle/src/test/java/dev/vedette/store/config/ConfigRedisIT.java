@@ -2,10 +2,10 @@ package dev.vedette.store.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.wire.rdb.RealRedis;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.Quoting;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

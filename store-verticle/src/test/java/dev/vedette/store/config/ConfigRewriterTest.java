@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.wire.syntax.Quoting;
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.syntax.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

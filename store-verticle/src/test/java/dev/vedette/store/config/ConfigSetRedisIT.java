@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.wire.rdb.RealRedis;
+import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;

@@ -3,10 +3,10 @@ package dev.vedette.store.role;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.bus.local.ToStore;
+import dev.vedette.bus.local.ToStore.BacklogState;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.wire.bus.ToStore;
-import dev.vedette.wire.bus.ToStore.BacklogState;
 import dev.vedette.wire.resp.Reply;
 import org.junit.jupiter.api.Test;
 

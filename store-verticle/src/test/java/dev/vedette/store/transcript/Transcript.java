@@ -2,9 +2,9 @@ package dev.vedette.store.transcript;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.syntax.Words;
+import dev.vedette.testkit.ReplyText;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.ReplyText;
-import dev.vedette.wire.syntax.Words;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;

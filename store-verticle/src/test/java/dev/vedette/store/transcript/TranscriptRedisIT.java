@@ -1,11 +1,11 @@
 package dev.vedette.store.transcript;
 
-import dev.vedette.wire.rdb.RealRedis;
+import dev.vedette.syntax.Words;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.syntax.Words;
-import dev.vedette.wire.testing.Eventually;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.Socket;

@@ -2,7 +2,7 @@ package dev.vedette.console.access;
 
 import dev.vedette.console.api.Role;
 import dev.vedette.console.disk.JsonLines;
-import dev.vedette.wire.file.ConfigurationFile;
+import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

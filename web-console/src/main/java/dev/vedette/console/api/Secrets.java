@@ -1,6 +1,6 @@
 package dev.vedette.console.api;
 
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import io.vertx.core.json.Json;
 import java.util.List;
 import java.util.Locale;

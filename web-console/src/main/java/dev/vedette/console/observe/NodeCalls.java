@@ -1,13 +1,13 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.bus.cluster.ClusterBus;
 import dev.vedette.console.Logins;
-import dev.vedette.wire.bus.ClusterBus;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespFormatException;
-import dev.vedette.wire.syntax.ByteText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;

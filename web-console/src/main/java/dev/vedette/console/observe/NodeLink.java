@@ -2,12 +2,12 @@ package dev.vedette.console.observe;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.Logins;
+import dev.vedette.net.HostNames;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
-import dev.vedette.wire.socket.HostNames;
-import dev.vedette.wire.syntax.ByteText;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,8 +2,8 @@ package dev.vedette.console.operate;
 
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Replies;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.vedette.console.client.Replies;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.InfoFields;
 import dev.vedette.console.observe.NodeView;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.vedette.console.outbound;
 
-import dev.vedette.wire.file.ConfigurationFile;
+import dev.vedette.file.ConfigurationFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

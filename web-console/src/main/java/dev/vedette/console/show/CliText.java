@@ -1,8 +1,8 @@
 package dev.vedette.console.show;
 
+import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.syntax.Quoting;
 import java.util.List;
 import java.util.Locale;
 

@@ -2,8 +2,8 @@ package dev.vedette.console.traffic;
 
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Replies;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;

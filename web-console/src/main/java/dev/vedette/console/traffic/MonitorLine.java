@@ -1,6 +1,6 @@
 package dev.vedette.console.traffic;
 
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -3,7 +3,7 @@ package dev.vedette.console.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;

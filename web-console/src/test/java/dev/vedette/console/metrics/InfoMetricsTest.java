@@ -3,7 +3,7 @@ package dev.vedette.console.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.vedette.wire.testing.PrometheusText;
+import dev.vedette.testkit.PrometheusText;
 import org.junit.jupiter.api.Test;
 
 class InfoMetricsTest {

@@ -3,7 +3,7 @@ package dev.vedette.console.traffic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.vedette.wire.syntax.Quoting;
+import dev.vedette.syntax.Quoting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

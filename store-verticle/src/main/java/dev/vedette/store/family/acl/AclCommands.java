@@ -14,7 +14,7 @@ import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
-import dev.vedette.wire.syntax.ByteText;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;

@@ -1,12 +1,12 @@
 package dev.vedette.store.family.acl;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.file.ConfigurationFile;
-import dev.vedette.wire.syntax.AclRule;
-import dev.vedette.wire.syntax.ByteText;
-import dev.vedette.wire.syntax.ConfigLines;
+import dev.vedette.syntax.AclRule;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -13,7 +13,7 @@ import dev.vedette.store.session.Account;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.syntax.AclRule;
+import dev.vedette.syntax.AclRule;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -11,7 +11,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.session.Replies;
-import dev.vedette.wire.syntax.Glob;
+import dev.vedette.syntax.Glob;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

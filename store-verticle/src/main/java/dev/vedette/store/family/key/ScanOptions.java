@@ -3,7 +3,7 @@ package dev.vedette.store.family.key;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.session.Args;
-import dev.vedette.wire.syntax.Glob;
+import dev.vedette.syntax.Glob;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,8 @@ package dev.vedette.store.family.persistence;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Dispatcher;
@@ -11,8 +13,6 @@ import dev.vedette.store.command.ServerState;
 import dev.vedette.store.session.EndlessWait;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.Saving;
-import dev.vedette.wire.bus.ToStore.ReplicaProgress;
-import dev.vedette.wire.bus.ToStore.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

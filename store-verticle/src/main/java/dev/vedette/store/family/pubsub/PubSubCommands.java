@@ -20,7 +20,7 @@ import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.syntax.Glob;
+import dev.vedette.syntax.Glob;
 import java.util.List;
 import java.util.Set;
 

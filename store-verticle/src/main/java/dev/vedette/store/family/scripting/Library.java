@@ -1,6 +1,6 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.wire.syntax.Words;
+import dev.vedette.syntax.Words;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.vedette.store.command.KeyPositions;
 import dev.vedette.store.command.KeySpec;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
-import dev.vedette.wire.syntax.Glob;
+import dev.vedette.syntax.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.ServerState;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
-import dev.vedette.wire.syntax.Quoting;
+import dev.vedette.syntax.Quoting;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;

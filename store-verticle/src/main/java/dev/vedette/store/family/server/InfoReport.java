@@ -1,5 +1,9 @@
 package dev.vedette.store.family.server;
 
+import dev.vedette.bus.local.ToStore.LinkState;
+import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.bus.local.ToStore.ReplicaStatus;
+import dev.vedette.bus.local.ToStore.SyncCounts;
 import dev.vedette.store.appendonly.AppendOnlyState;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.command.Command;
@@ -17,10 +21,6 @@ import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.PersistenceState;
-import dev.vedette.wire.bus.ToStore.LinkState;
-import dev.vedette.wire.bus.ToStore.ReplicaProgress;
-import dev.vedette.wire.bus.ToStore.ReplicaStatus;
-import dev.vedette.wire.bus.ToStore.SyncCounts;
 import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.vedette.store.family.server;
 
-import dev.vedette.wire.file.Resources;
+import dev.vedette.file.Resources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

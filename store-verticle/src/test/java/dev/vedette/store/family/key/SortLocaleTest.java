@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.wire.bus.ToStore.ReplicaProgress;
-import dev.vedette.wire.bus.ToStore.ReplicaStatus;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.Command;
-import dev.vedette.wire.rdb.RealRedis;
+import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import java.nio.file.Path;
 import java.util.ArrayList;

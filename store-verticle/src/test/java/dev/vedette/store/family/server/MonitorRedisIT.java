@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.wire.rdb.RealRedis;
+import dev.vedette.syntax.Words;
+import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.syntax.Words;
 import io.vertx.core.buffer.Buffer;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

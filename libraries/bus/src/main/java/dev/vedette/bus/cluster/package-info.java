@@ -1,0 +1,9 @@
+/**
+ * Sends records between the members of a Hazelcast cluster. Input and output: the records of {@code
+ * dev.vedette.wire.bus}. With a cluster secret, {@link dev.vedette.bus.cluster.ClusterBus} encrypts and authenticates
+ * each record and rejects replays.
+ */
+@NullMarked
+package dev.vedette.bus.cluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package dev.vedette.bus.seal;
+
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shared secret of the Hazelcast cluster's members. The file has one line, or two during a rotation. The first
+ * secret encrypts, and either one can decrypt. Empty lines and lines that start with {@code #} are ignored.
+ */
+public final class ClusterSecret {
+
+    /** The secret is used without key stretching, so it must be long enough to resist brute force. */
+    static final int LENGTH_MIN = 32;
+
+    private static final int SECRETS_MAX = 2;
+
+    private final List<String> secrets;
+
+    private ClusterSecret(List<String> secrets) {
+        this.secrets = List.copyOf(secrets);
+    }
+
+    /**
+     * Reads the secret file.
+     *
+     * @throws IOException if the file has no usable secret; the one-line message names the file but never the secret
+     */
+    public static ClusterSecret read(Path file) throws IOException {
+        byte[] text;
+        try {
+            if (Files.isDirectory(file)) {
+                throw unusable(file, "it is a directory", null);
+            }
+            text = Files.readAllBytes(file);
+        } catch (NoSuchFileException e) {
+            throw unusable(file, "there is no such file", e);
+        } catch (AccessDeniedException e) {
+            throw unusable(file, "permission denied", e);
+        }
+        try {
+            return of(new String(text, StandardCharsets.ISO_8859_1)
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .toList());
+        } catch (IllegalArgumentException e) {
+            throw unusable(file, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Validates and wraps secrets that have one byte per char. */
+    static ClusterSecret of(List<String> secrets) {
+        if (secrets.isEmpty()) {
+            throw new IllegalArgumentException("the file contains no secret");
+        }
+        if (secrets.size() > SECRETS_MAX) {
+            throw new IllegalArgumentException(
+                    "the file has " + secrets.size() + " secrets; use one, or two during a rotation");
+        }
+        if (secrets.stream().anyMatch(secret -> secret.length() < LENGTH_MIN)) {
+            throw new IllegalArgumentException("a secret must have at least " + LENGTH_MIN
+                    + " characters; generate one with 'openssl rand -base64 32'");
+        }
+        return new ClusterSecret(secrets);
+    }
+
+    private static IOException unusable(Path file, String reason, @Nullable Throwable cause) {
+        return new IOException(
+                "Cannot use the cluster secret in " + ByteText.decode(BytePath.text(file)) + ": " + reason, cause);
+    }
+
+    /** Returns the key material of each secret, starting with the one used for encryption. */
+    List<byte[]> bytes() {
+        return secrets.stream()
+                .map(secret -> secret.getBytes(StandardCharsets.ISO_8859_1))
+                .toList();
+    }
+
+    /** Never reveals the secret. */
+    @Override
+    public String toString() {
+        return secrets.size() == 1 ? "a secret" : secrets.size() + " secrets";
+    }
+}

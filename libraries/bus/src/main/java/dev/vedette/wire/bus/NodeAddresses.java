@@ -1,0 +1,27 @@
+package dev.vedette.wire.bus;
+
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToStore;
+
+/**
+ * The event-bus addresses of one node's verticles.
+ *
+ * @param node a name that is unique within the JVM; by convention the {@code host:port} of the node's RESP port
+ */
+public record NodeAddresses(String node) {
+
+    /** Returns the local address at which the store verticle receives {@link ToStore} records. */
+    public String store() {
+        return "vedette.node." + node + ".store";
+    }
+
+    /** Returns the local address at which the replication verticle receives {@link ToReplication} records. */
+    public String replication() {
+        return "vedette.node." + node + ".replication";
+    }
+
+    /** Returns the clustered address at which the node receives {@link NodeCommand} requests from the console. */
+    public String command() {
+        return "vedette.node." + node + ".command";
+    }
+}

@@ -1,0 +1,49 @@
+package dev.vedette.wire.bus;
+
+import dev.vedette.syntax.ByteText;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The console's request to run a command on a node, sent to {@link NodeAddresses#command()}. The response is the raw
+ * RESP reply as a {@link io.vertx.core.buffer.Buffer}.
+ *
+ * @param arguments the command name and arguments, with one byte per char ({@link ByteText})
+ * @param user the ACL user name; empty for the default user
+ * @param password the user's password; empty if no password is needed
+ */
+public record NodeCommand(List<String> arguments, String user, String password) {
+
+    public NodeCommand {
+        arguments = List.copyOf(arguments);
+    }
+
+    static final JsonCodec<NodeCommand> CODEC = new JsonCodec<>(
+            "vedette.NodeCommand",
+            c -> new JsonObject()
+                    // Older nodes ignore "bytes" and read the text in "arguments".
+                    .put("arguments", texts(c.arguments, ByteText::decode))
+                    .put("bytes", texts(c.arguments, argument -> argument))
+                    .put("user", c.user)
+                    .put("password", c.password),
+            j -> new NodeCommand(
+                    j.containsKey("bytes")
+                            ? texts(j, "bytes")
+                            : texts(j, "arguments").stream()
+                                    .map(ByteText::encode)
+                                    .toList(),
+                    j.getString("user", ""),
+                    j.getString("password", "")));
+
+    private static JsonArray texts(List<String> texts, UnaryOperator<String> change) {
+        return new JsonArray(texts.stream().map(change).toList());
+    }
+
+    private static List<String> texts(JsonObject json, String name) {
+        return json.getJsonArray(name, new JsonArray()).stream()
+                .map(String::valueOf)
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.vedette.bus.seal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterSecretTest {
+
+    private static final String SECRET = "0123456789abcdef0123456789abcdef";
+
+    @TempDir
+    Path directory;
+
+    private ClusterSecret read(String text) throws IOException {
+        return ClusterSecret.read(Files.writeString(directory.resolve("secret"), text));
+    }
+
+    private String refusal(String text) {
+        String message =
+                String.valueOf(assertThrows(IOException.class, () -> read(text)).getMessage());
+        assertFalse(message.contains("0123"), message);
+        assertEquals(1, message.lines().count(), message);
+        return message.substring(message.indexOf(": ") + 2);
+    }
+
+    @Test
+    void commentsAndEmptyLinesDoNotCount() throws IOException {
+        ClusterSecret secret = read("# of the cluster in Graz\n\n  " + SECRET + "  \r\n" + SECRET + "x\n");
+        assertEquals(2, secret.bytes().size());
+        assertEquals(SECRET.length(), secret.bytes().getFirst().length);
+        assertFalse(secret.toString().contains(SECRET));
+    }
+
+    @Test
+    void eachMistakeIsOneLineWithoutTheSecret() {
+        assertTrue(refusal(SECRET.substring(1)).startsWith("a secret must have at least 32 characters"));
+        assertEquals("the file contains no secret", refusal("# nothing\n"));
+        assertTrue(refusal((SECRET + "\n").repeat(3)).startsWith("the file has 3 secrets"));
+        IOException missing = assertThrows(IOException.class, () -> ClusterSecret.read(directory.resolve("none")));
+        assertTrue(String.valueOf(missing.getMessage()).endsWith("there is no such file"));
+    }
+}

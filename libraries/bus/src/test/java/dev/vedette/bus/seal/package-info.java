@@ -1,0 +1,5 @@
+/** Tests of sealed records. */
+@NullMarked
+package dev.vedette.bus.seal;
+
+import org.jspecify.annotations.NullMarked;

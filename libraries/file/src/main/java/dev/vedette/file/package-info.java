@@ -1,0 +1,10 @@
+/**
+ * Crash-safe rewriting of redis.conf, sentinel.conf and ACL files, and access to bundled resources.
+ *
+ * <p>Input: a file's complete new contents. Output: the fsynced file, or an exception with the old contents preserved.
+ * All calls block, and calls for the same file must not overlap.
+ */
+@NullMarked
+package dev.vedette.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Prometheus metrics and health probes. */
+@NullMarked
+package dev.vedette.metrics;
+
+import org.jspecify.annotations.NullMarked;

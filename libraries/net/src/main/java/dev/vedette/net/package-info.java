@@ -1,0 +1,8 @@
+/**
+ * Protocol-independent socket handling: pausing a listener that cannot accept, and connecting by host name. Each handler
+ * belongs to the event loop of its channel; name lookups run on their own threads.
+ */
+@NullMarked
+package dev.vedette.net;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package dev.vedette.testkit;
+
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** An authority of a test's own, and what it vouches for, as files in a folder: {@code ca.crt}, NAME.crt and NAME.key. */
+public final class Certificates {
+
+    private final Path folder;
+    private final X509Bundle authority;
+
+    private Certificates(Path folder, X509Bundle authority) {
+        this.folder = folder;
+        this.authority = authority;
+    }
+
+    /** A new authority, whose certificate is in {@code ca.crt} of that folder. */
+    public static Certificates in(Path folder) throws Exception {
+        X509Bundle authority = new CertificateBuilder()
+                .ecp256()
+                .subject("CN=Authority of a test")
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
+        Files.createDirectories(folder);
+        Files.writeString(folder.resolve("ca.crt"), authority.getRootCertificatePEM());
+        return new Certificates(folder, authority);
+    }
+
+    /** Makes a certificate and its key; one of that name is replaced. */
+    public Certificates issue(String name) throws Exception {
+        return issue(name, CertificateBuilder.Algorithm.ecp256);
+    }
+
+    /** As {@link #issue(String)}, with a key of that kind. */
+    public Certificates issue(String name, CertificateBuilder.Algorithm algorithm) throws Exception {
+        write(
+                name,
+                new CertificateBuilder()
+                        .algorithm(algorithm)
+                        .subject("CN=" + name)
+                        .addSanDnsName("localhost")
+                        .addSanIpAddress("127.0.0.1")
+                        .buildIssuedBy(authority));
+        return this;
+    }
+
+    private void write(String name, X509Bundle bundle) throws IOException {
+        Files.writeString(certificate(name), bundle.getCertificatePEM());
+        Files.writeString(key(name), bundle.getPrivateKeyPEM());
+    }
+
+    public Path authority() {
+        return folder.resolve("ca.crt");
+    }
+
+    public Path certificate(String name) {
+        return folder.resolve(name + ".crt");
+    }
+
+    public Path key(String name) {
+        return folder.resolve(name + ".key");
+    }
+
+    /** Directives for a server with that certificate, which asks clients for theirs. */
+    public List<String> directives(String name) {
+        return List.of(
+                "tls-cert-file " + certificate(name), "tls-key-file " + key(name), "tls-ca-cert-file " + authority());
+    }
+}

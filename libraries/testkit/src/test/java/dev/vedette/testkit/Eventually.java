@@ -1,0 +1,111 @@
+package dev.vedette.testkit;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for what other threads and processes do. A question that fails, because nobody listens yet or a field is missing,
+ * has no answer yet and is asked again; only {@link Hopeless} ends the wait before its time.
+ */
+public final class Eventually {
+
+    /** What takes longer never comes, however busy the machine is. */
+    public static final Duration LIMIT = Duration.ofMinutes(2);
+
+    private static final long PAUSE_MICROS_MIN = 1_000;
+    private static final long PAUSE_MICROS_MAX = 50_000;
+    private static final int SHOWN_CHARS_MAX = 20_000;
+
+    /** Asks for something that changes. */
+    @FunctionalInterface
+    public interface Question<T extends @Nullable Object> {
+        T ask() throws Exception;
+    }
+
+    /** Assertions that will hold at the same time. */
+    @FunctionalInterface
+    public interface Claim {
+        void check() throws Exception;
+    }
+
+    /** Thrown by a question when what is waited for cannot come any more. */
+    public static final class Hopeless extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public Hopeless(String why) {
+            super(why);
+        }
+    }
+
+    private Eventually() {}
+
+    /** Waits until the answer is {@code wanted}. */
+    public static void equal(String what, Object wanted, Question<? extends @Nullable Object> question) {
+        match(what + " is " + wanted, question, wanted::equals);
+    }
+
+    /** Waits for an answer that is as wanted, and returns it. */
+    public static <T extends @Nullable Object> T match(String what, Question<T> question, Predicate<? super T> wanted) {
+        return await(LIMIT, what, () -> {
+            T answer = question.ask();
+            if (!wanted.test(answer)) {
+                throw new AssertionError(shown(Objects.toString(answer)));
+            }
+            return answer;
+        });
+    }
+
+    /** Waits until no assertion fails. */
+    public static void holds(String what, Claim claim) {
+        holds(LIMIT, what, claim);
+    }
+
+    /** Waits until no assertion fails, where the time that this may take is part of what is tested. */
+    public static void holds(Duration limit, String what, Claim claim) {
+        await(limit, what, () -> {
+            claim.check();
+            return true;
+        });
+    }
+
+    private static <T extends @Nullable Object> T await(Duration limit, String what, Question<T> question) {
+        long began = System.nanoTime();
+        long pauseMicros = PAUSE_MICROS_MIN;
+        while (true) {
+            // Read before the question: a thread that stood still for long asks once more.
+            boolean last = System.nanoTime() - began > limit.toNanos();
+            try {
+                return question.ask();
+            } catch (Hopeless ended) {
+                throw new AssertionError("Waited until " + what + ", but " + ended.getMessage(), ended);
+            } catch (InterruptedException interrupted) {
+                throw interrupted(what);
+            } catch (Exception | AssertionError notYet) {
+                if (last) {
+                    throw new AssertionError(
+                            "Waited " + limit.toSeconds() + " s until " + what + ", but there was: " + notYet, notYet);
+                }
+            }
+            try {
+                TimeUnit.MICROSECONDS.sleep(pauseMicros);
+            } catch (InterruptedException interrupted) {
+                throw interrupted(what);
+            }
+            pauseMicros = Math.min(PAUSE_MICROS_MAX, pauseMicros * 3 / 2);
+        }
+    }
+
+    private static AssertionError interrupted(String what) {
+        Thread.currentThread().interrupt();
+        return new AssertionError("Interrupted while waiting until " + what);
+    }
+
+    /** Of a long text, such as a log, the end. */
+    private static String shown(String answer) {
+        int cut = answer.length() - SHOWN_CHARS_MAX;
+        return cut > 0 ? "..." + answer.substring(cut) : answer;
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Protocol-independent socket handling: pausing a listener that cannot accept, and connecting by host name. Each handler
- * belongs to the event loop of its channel; name lookups run on their own threads.
- */
-@NullMarked
-package dev.vedette.wire.socket;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of files that must survive a crash at any byte. */
-@NullMarked
-package dev.vedette.wire.file;
-
-import org.jspecify.annotations.NullMarked;

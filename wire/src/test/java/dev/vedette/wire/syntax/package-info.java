@@ -1,5 +1,0 @@
-/** Tests of the text that operators and clients type: seeded properties, and a real redis-server's own answers. */
-@NullMarked
-package dev.vedette.wire.syntax;
-
-import org.jspecify.annotations.NullMarked;
