@@ -1,9 +1,13 @@
 package dev.vedette.store;
 
 import dev.vedette.store.appendonly.AppendOnlyFile;
+import dev.vedette.store.client.ClientState;
 import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.command.NodeFacts;
+import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.AclCommands;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.cluster.ClusterCommands;
@@ -51,12 +55,18 @@ import dev.vedette.store.family.string.BitCommands;
 import dev.vedette.store.family.string.HyperLogLogCommands;
 import dev.vedette.store.family.string.StringCommands;
 import dev.vedette.store.family.transaction.TransactionCommands;
+import dev.vedette.store.instance.Endpoints;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.load.AppendOnlyReload;
+import dev.vedette.store.memory.MemoryUse;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.snapshot.Saving;
 import dev.vedette.store.snapshot.Snapshots;
+import dev.vedette.store.stats.LatencyMonitor;
+import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.stats.SlowLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -74,8 +84,6 @@ final class Families {
             ScanCommands.FAMILY);
 
     private static final List<List<Command>> AFTER_SORT = List.of(
-            DumpCommands.FAMILY,
-            MigrateCommand.FAMILY,
             ListCommands.FAMILY,
             BlockingListCommands.FAMILY,
             HashCommands.FAMILY,
@@ -98,6 +106,17 @@ final class Families {
 
     /** Returns the families in documentation order. A family that needs more than a Call gets its dependencies here. */
     static List<List<Command>> of(
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            MemoryUse memoryUse,
+            ServerStats stats,
+            SlowLog slowLog,
+            LatencyMonitor latency,
+            CommandTable commands,
+            OtherServers otherServers,
+            NodeFacts facts,
+            Endpoints endpoints,
             ServerCollation collation,
             Users users,
             Scripting scripting,
@@ -113,27 +132,54 @@ final class Families {
             Executor aside) {
         List<List<Command>> families = new ArrayList<>(BEFORE_SORT);
         families.add(new SortCommands(collation).family());
+        families.add(new DumpCommands(instance, dataset.persistence).family());
+        families.add(new MigrateCommand(instance, dataset, clients.migrations, otherServers).family());
         families.addAll(AFTER_SORT);
         Collections.addAll(
                 families,
-                new ConnectionCommands(users).family(),
-                new ClientCommands(users).family(),
-                PubSubCommands.FAMILY,
-                TransactionCommands.FAMILY,
+                new ConnectionCommands(instance.config, clients, users).family(),
+                new ClientCommands(clients, users).family(),
+                new PubSubCommands(clients.pubSub).family(),
+                new TransactionCommands(dataset.appendOnly, clients.watches).family(),
                 new ScriptCommands(scripting).family(),
-                new FunctionCommands(scripting).family(),
-                new AclCommands(users).family(),
-                new ServerCommands(() -> flushedAll(saving, snapshots)).family(),
-                new ConfigCommands(users).family(),
-                new InfoCommands(roles, scripting, shutdown).family(),
+                new FunctionCommands(instance.config, dataset.persistence, scripting).family(),
+                new AclCommands(instance.config, users).family(),
+                new ServerCommands(dataset, clients, () -> flushedAll(saving, snapshots)).family(),
+                new ConfigCommands(instance, dataset, endpoints, users).family(),
+                new InfoCommands(
+                                instance,
+                                dataset,
+                                clients,
+                                memoryUse,
+                                stats,
+                                slowLog,
+                                commands,
+                                otherServers,
+                                facts,
+                                endpoints,
+                                roles,
+                                scripting,
+                                shutdown)
+                        .family(),
                 CommandCommands.FAMILY,
-                new DebugCommands(reload, fileReload::run, appendOnly, shutdown, scripting, users, outbox).family(),
-                SlowLogCommands.FAMILY,
-                LatencyCommands.FAMILY,
-                new MemoryCommands(scripting, aside).family(),
-                MonitorCommands.FAMILY,
-                new PersistenceCommands(saving, appendOnly, shutdown, scripting).family(),
-                new ReplicationCommands(roles, failover, outbox, users).family(),
+                new DebugCommands(
+                                instance,
+                                dataset,
+                                clients.watches,
+                                reload,
+                                fileReload::run,
+                                appendOnly,
+                                shutdown,
+                                scripting,
+                                users,
+                                outbox)
+                        .family(),
+                new SlowLogCommands(slowLog).family(),
+                new LatencyCommands(instance.settings, latency).family(),
+                new MemoryCommands(instance.config, dataset, clients.registry, memoryUse, scripting, aside).family(),
+                new MonitorCommands(clients.monitors).family(),
+                new PersistenceCommands(dataset.persistence, saving, appendOnly, shutdown, scripting).family(),
+                new ReplicationCommands(instance.log, dataset, roles, failover, outbox, users).family(),
                 ClusterCommands.FAMILY,
                 ModuleCommands.FAMILY);
         return families;

@@ -1,6 +1,5 @@
 package dev.vedette.store;
 
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.heap.CompactionPolicy;
 import dev.vedette.store.keyspace.ExpiryMode;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +29,6 @@ final class Housekeeping {
     private static final AtomicLong PROCESS_COMMANDS = new AtomicLong();
 
     private final StoreServer server;
-    private final ServerState state;
     private final CompactionPolicy garbage;
     private boolean expiring;
     private boolean defragmenting;
@@ -39,19 +37,18 @@ final class Housekeeping {
 
     Housekeeping(StoreServer server, CompactionPolicy garbage) {
         this.server = server;
-        this.state = server.state;
         this.garbage = garbage;
     }
 
     void cycle() {
-        state.tick();
-        state.clock.alive();
-        state.stats.sample(state.nowMillis());
-        state.clientMemory.measure();
-        state.clientMemory.evict();
-        state.tracking.forgetKeysBeyondLimit();
-        state.room.measure();
-        state.memory.usedBytes(); // updates the peak
+        server.instance.clock.tick();
+        server.instance.clock.alive();
+        server.stats.sample(server.instance.clock.nowMillis());
+        server.memory.clients.measure();
+        server.memory.clients.evict();
+        server.clients.tracking.forgetKeysBeyondLimit();
+        server.memory.headroom.measure();
+        server.memory.usage.usedBytes(); // updates the peak
         expire();
         if (!server.scripting.isBusy()) {
             server.saving.tick();
@@ -62,17 +59,19 @@ final class Housekeeping {
         }
         long commands = countCommands();
         if (++cycles % (1000 / CYCLE_MILLIS) == 0
-                && !state.keyspace.isSnapshotActive()
-                && !state.persistence.isLoading()) {
+                && !server.dataset.keyspace.isSnapshotActive()
+                && !server.dataset.persistence.isLoading()) {
             Runtime heap = Runtime.getRuntime();
-            long data = state.memory.usedBytes() - state.keyspace.cellBytes() - state.memory.replicationBytes();
+            long data = server.memory.usage.usedBytes()
+                    - server.dataset.keyspace.cellBytes()
+                    - server.memory.usage.replicationBytes();
             garbage.look(heap.totalMemory() - heap.freeMemory(), heap.totalMemory(), data, commands);
         }
     }
 
     private long countCommands() {
-        long commands = PROCESS_COMMANDS.addAndGet(state.stats.commandsProcessed - commandsCounted);
-        commandsCounted = state.stats.commandsProcessed;
+        long commands = PROCESS_COMMANDS.addAndGet(server.stats.commandsProcessed - commandsCounted);
+        commandsCounted = server.stats.commandsProcessed;
         return commands;
     }
 
@@ -83,18 +82,18 @@ final class Housekeeping {
     private void defragment() {
         long deadline = System.nanoTime() + DEFRAGMENT_SLICE_NANOS;
         boolean free = !server.scripting.isBusy();
-        boolean moving = free && state.keyspace.defragment(deadline);
+        boolean moving = free && server.dataset.keyspace.defragment(deadline);
         defragmenting = moving || free && trimAtRest(deadline);
         if (defragmenting) {
-            state.clock.after(moving ? DEFRAGMENT_PAUSE_MILLIS : TRIM_PAUSE_MILLIS, this::defragment);
+            server.instance.clock.after(moving ? DEFRAGMENT_PAUSE_MILLIS : TRIM_PAUSE_MILLIS, this::defragment);
         }
     }
 
     private boolean trimAtRest(long deadlineNanos) {
         boolean more = !garbage.isBusy(countCommands())
                 && !garbage.isCompacting()
-                && !state.persistence.isLoading()
-                && state.keyspace.trim(deadlineNanos);
+                && !server.dataset.persistence.isLoading()
+                && server.dataset.keyspace.trim(deadlineNanos);
         if (more) {
             garbage.expectGarbage();
         }
@@ -104,35 +103,35 @@ final class Housekeeping {
     /** Deletes expired keys in short slices. A replica expires only keys that its own clients wrote. */
     private void expire() {
         if (expiring
-                || !state.settings.activeExpire
-                || state.persistence.loading
-                || state.pauses.isActive()
+                || !server.instance.settings.activeExpire
+                || server.dataset.persistence.loading
+                || server.clients.pauses.isActive()
                 || server.scripting.isBusy()) {
             return;
         }
-        if (state.replication.isReplica()) {
+        if (server.dataset.replication.isReplica()) {
             server.localExpiry.expire();
-            state.changes.endUnit(false);
+            server.dataset.changes.endUnit(false);
             return;
         }
-        ExpiryMode mode = state.keyspace.setExpiryMode(ExpiryMode.DELETE);
+        ExpiryMode mode = server.dataset.keyspace.setExpiryMode(ExpiryMode.DELETE);
         long start = System.nanoTime();
         long deadline = start + EXPIRE_SLICE_NANOS;
         boolean all = true;
-        for (int i = 0; i < state.keyspace.databaseCount(); i++) {
-            all &= state.keyspace.database(i).expireDue(deadline);
+        for (int i = 0; i < server.dataset.keyspace.databaseCount(); i++) {
+            all &= server.dataset.keyspace.database(i).expireDue(deadline);
         }
-        state.keyspace.setExpiryMode(mode);
-        state.changes.endUnit(false);
+        server.dataset.keyspace.setExpiryMode(mode);
+        server.dataset.changes.endUnit(false);
         long nanos = System.nanoTime() - start;
-        state.stats.expireCycleNanos += nanos;
-        state.latency.add("expire-cycle", TimeUnit.NANOSECONDS.toMillis(nanos), state.nowMillis());
+        server.stats.expireCycleNanos += nanos;
+        server.latency.add("expire-cycle", TimeUnit.NANOSECONDS.toMillis(nanos), server.instance.clock.nowMillis());
         if (!all) {
-            state.stats.expiredTimeCapReached++;
+            server.stats.expiredTimeCapReached++;
             expiring = true;
-            state.clock.after(EXPIRE_PAUSE_MILLIS, () -> {
+            server.instance.clock.after(EXPIRE_PAUSE_MILLIS, () -> {
                 expiring = false;
-                state.tick();
+                server.instance.clock.tick();
                 expire();
             });
         }

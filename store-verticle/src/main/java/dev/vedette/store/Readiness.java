@@ -1,7 +1,6 @@
 package dev.vedette.store;
 
 import dev.vedette.store.command.CommandChecks;
-import dev.vedette.store.command.ServerState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,15 +13,14 @@ final class Readiness {
 
     /** Returns why the server is not ready, as a sentence, or null if it is ready. */
     static @Nullable String notReadyReason(StoreServer server) {
-        ServerState state = server.state;
         CommandChecks checks = server.dispatcher.checks();
-        if (state.persistence.loading) {
+        if (server.dataset.persistence.loading) {
             return "The server is loading its data.";
         }
-        if (!state.replication.isReplica()) {
+        if (!server.dataset.replication.isReplica()) {
             return checks.writeRefusal();
         }
-        if (!state.replication.isSettled) {
+        if (!server.dataset.replication.isSettled) {
             return "The replica waits for the first synchronization with its master.";
         }
         return checks.isStale() ? "The replica has lost its master, and replica-serve-stale-data is no." : null;

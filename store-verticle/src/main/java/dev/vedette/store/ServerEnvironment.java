@@ -2,8 +2,8 @@ package dev.vedette.store;
 
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.command.Timers;
 import dev.vedette.store.family.persistence.ShutdownPort;
+import dev.vedette.store.instance.Timers;
 import dev.vedette.wire.tls.Encryption;
 import org.jspecify.annotations.Nullable;
 

@@ -4,26 +4,31 @@ import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.change.ReplicationState;
+import dev.vedette.store.client.ClientState;
 import dev.vedette.store.collation.ServerCollation;
-import dev.vedette.store.command.Clock;
+import dev.vedette.store.command.CommandRecorder;
 import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.Eviction;
 import dev.vedette.store.command.NodeFacts;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ConfigLine;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.MasterConnection;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.persistence.Reload;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
-import dev.vedette.store.family.server.CommandObserver;
+import dev.vedette.store.instance.Clock;
+import dev.vedette.store.instance.Endpoints;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.value.EmptyValues;
 import dev.vedette.store.load.AppendOnlyReload;
+import dev.vedette.store.memory.Eviction;
+import dev.vedette.store.memory.MemoryState;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ProcessPauseGuard;
 import dev.vedette.store.role.ReplicaLocalExpiry;
@@ -36,6 +41,9 @@ import dev.vedette.store.snapshot.ReplicationPoint;
 import dev.vedette.store.snapshot.Saving;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
 import dev.vedette.store.snapshot.Snapshots;
+import dev.vedette.store.stats.LatencyMonitor;
+import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.stats.SlowLog;
 import dev.vedette.store.sync.FullSync;
 import dev.vedette.store.sync.ReplicationInbox;
 import io.vertx.core.Context;
@@ -50,7 +58,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreServer {
 
-    public final ServerState state;
+    public final Instance instance;
+    public final Dataset dataset;
+    public final ClientState clients;
+    public final MemoryState memory;
+    public final ServerStats stats = new ServerStats();
+    public final SlowLog slowLog = new SlowLog();
+    public final LatencyMonitor latency;
+    public final CommandTable commands = new CommandTable();
+    final Endpoints endpoints = new Endpoints();
+
     public final Dispatcher dispatcher;
     public final Users users;
     public final Scripting scripting;
@@ -82,26 +99,28 @@ public final class StoreServer {
             throws FatalConfigException {
         Keyspace keyspace = Keyspace.of(config.getInt("databases"), EmptyValues::of);
         ChangeStream changes = new ChangeStream(environment::changed);
-        CommandTable commands = new CommandTable();
-        ServerState server = new ServerState(
-                keyspace,
-                changes,
-                commands,
-                config,
-                facts,
-                environment,
-                environment::nowMillis,
-                environment.otherServers(),
-                log);
-        Clock clock = server.clock;
-        ReplicationState replication = server.replication;
-        state = server;
+        Clock clock = new Clock(keyspace, environment::nowMillis, environment);
+        instance = new Instance(config, log, clock, ReplicationState.newReplid());
+        instance.settings.follow(config, keyspace);
+        latency = new LatencyMonitor(instance.settings);
+        clients = new ClientState(clock, instance.settings);
+        dataset = new Dataset(keyspace, changes, clients, instance.settings, stats);
+        dataset.persistence.lastSaveMillis = clock.startMillis();
+        memory = new MemoryState(instance, dataset, clients.registry, stats);
+        config.onChange(
+                changed -> {
+                    memory.clients.limitChanged();
+                    return null;
+                },
+                "maxmemory",
+                "maxmemory-clients");
+        ReplicationState replication = dataset.replication;
         MissingFeatures.watch(config, log);
 
-        users = new Users(commands, config, server.clients, clock, log);
-        Scripting scripts = new Scripting(server);
+        users = new Users(commands, config, clients.registry, clock, log);
+        Scripting scripts = new Scripting(instance, dataset, stats, commands);
         scripting = scripts;
-        Eviction eviction = new Eviction(server);
+        Eviction eviction = new Eviction(instance, dataset, clients, memory.usage, stats, latency);
         config.onChange(
                 changed -> {
                     eviction.limitChanged();
@@ -109,12 +128,22 @@ public final class StoreServer {
                 },
                 "maxmemory");
         localExpiry = new ReplicaLocalExpiry(keyspace);
-        dispatcher = new Dispatcher(server, users, scripting, eviction, localExpiry);
-        dispatcher.addObserver(new CommandObserver(server));
+        dispatcher = new Dispatcher(
+                instance,
+                dataset,
+                clients,
+                memory,
+                stats,
+                commands,
+                users,
+                scripting,
+                eviction,
+                new CommandRecorder(instance, clients.monitors, stats, slowLog, latency),
+                localExpiry);
 
         ReplicationOutbox records = new ReplicationOutbox(
-                replication, changes, server.appendOnly.progress::holdsReplicas, environment::send);
-        server.appendOnly.progress.onProgress(records::release);
+                replication, changes, dataset.appendOnly.progress::holdsReplicas, environment::send);
+        dataset.appendOnly.progress.onProgress(records::release);
         config.onChange(
                 changed -> {
                     records.tell(new ToReplication.ConfigChanged(
@@ -122,16 +151,26 @@ public final class StoreServer {
                     return null;
                 },
                 ReplicationSettings.DIRECTIVES);
-        MasterConnection fromMaster = new MasterConnection(server, dispatcher, records, environment::abort);
-        ProcessPauseGuard pauseGuard = new ProcessPauseGuard(replication, server.pauses, clock, log);
+        MasterConnection fromMaster = new MasterConnection(
+                instance, dataset, clients.registry, stats, dispatcher, records, environment::abort);
+        ProcessPauseGuard pauseGuard = new ProcessPauseGuard(replication, clients.pauses, clock, log);
         clock.onGap(pauseGuard::noticed);
         outbox = records;
         master = fromMaster;
-        roles = new Roles(server, dispatcher, records, localExpiry, pauseGuard, fromMaster, environment::roleChanged);
-        Failover failover = new Failover(server, roles);
-        ReplicationReports replicationReports =
-                new ReplicationReports(server, dispatcher, records, roles, failover, pauseGuard);
-        server.appendOnly.progress.onProgress(replicationReports::saved);
+        roles = new Roles(
+                instance,
+                dataset,
+                clients,
+                dispatcher,
+                records,
+                localExpiry,
+                pauseGuard,
+                fromMaster,
+                environment::roleChanged);
+        Failover failover = new Failover(instance, dataset, clients.pauses, roles);
+        ReplicationReports replicationReports = new ReplicationReports(
+                instance.log, dataset, clients.registry, stats, dispatcher, records, roles, failover, pauseGuard);
+        dataset.appendOnly.progress.onProgress(replicationReports::saved);
         reports = replicationReports;
 
         snapshotEnvironment = new SnapshotEnvironment(
@@ -139,30 +178,44 @@ public final class StoreServer {
                 environment::aside,
                 environment::after,
                 environment::nowMillis,
-                server.memory::usedBytes,
+                memory.usage::usedBytes,
                 facts.pid(),
                 log);
-        saving = new Saving(keyspace, config, server.persistence, snapshotEnvironment, () -> point(server, fromMaster));
+        saving = new Saving(
+                keyspace, config, dataset.persistence, snapshotEnvironment, () -> point(dataset, fromMaster));
         Executor betweenCommands = task -> environment.later(() -> scripts.afterwards(task));
         appendOnly = new AppendOnlyFile(
                 keyspace,
                 config,
-                server.persistence,
-                server.appendOnly,
+                dataset.persistence,
+                dataset.appendOnly,
                 changes,
                 replication,
                 snapshotEnvironment,
                 betweenCommands,
                 records::sendPersistedChanges,
-                (event, millis) -> server.latency.add(event, millis, clock.nowMillis()));
+                (event, millis) -> latency.add(event, millis, clock.nowMillis()));
         appendOnly.followSettings();
         changes.recordTo(appendOnly, fromMaster::database);
-        loader = new DumpLoader(config, server.persistence, snapshotEnvironment, scripting::checkLibraries);
-        snapshots = new Snapshots(keyspace, config, server.persistence, snapshotEnvironment, saving, records::tell);
-        shutdown = new Shutdown(server, dispatcher, saving, appendOnly, environment);
-        AppendOnlyReload fileReload = new AppendOnlyReload(server, dispatcher, loader, appendOnly, snapshotEnvironment);
+        loader = new DumpLoader(config, dataset.persistence, snapshotEnvironment, scripting::checkLibraries);
+        snapshots = new Snapshots(keyspace, config, dataset.persistence, snapshotEnvironment, saving, records::tell);
+        shutdown = new Shutdown(instance, dataset, clients, dispatcher, saving, appendOnly, environment);
+        OtherServers otherServers = environment.otherServers();
+        AppendOnlyReload fileReload =
+                new AppendOnlyReload(instance, dataset, commands, dispatcher, loader, appendOnly, snapshotEnvironment);
 
         commands.add(Families.of(
+                instance,
+                dataset,
+                clients,
+                memory.usage,
+                stats,
+                slowLog,
+                latency,
+                commands,
+                otherServers,
+                facts,
+                endpoints,
                 ServerCollation.of(config, environment.locale()),
                 users,
                 scripting,
@@ -170,7 +223,7 @@ public final class StoreServer {
                 appendOnly,
                 fileReload,
                 snapshots,
-                new Reload(saving, loader, scripting),
+                new Reload(instance, dataset, clients.pauses, saving, loader, scripting),
                 shutdown,
                 roles,
                 failover,
@@ -199,17 +252,19 @@ public final class StoreServer {
      * @param onGarbage called when a full sync has dropped the dataset
      */
     ReplicationInbox newInbox(Runnable onGarbage, Context context) {
-        FullSync fullSync = new FullSync(state, scripting, roles, master, saving, appendOnly, loader, onGarbage);
-        return new ReplicationInbox(state, scripting, outbox, roles, reports, master, snapshots, fullSync, context);
+        FullSync fullSync =
+                new FullSync(instance, dataset, scripting, roles, master, saving, appendOnly, loader, onGarbage);
+        return new ReplicationInbox(
+                instance.clock, dataset, scripting, outbox, roles, reports, master, snapshots, fullSync, context);
     }
 
     /** Returns the replication position for a dump taken now, or null if the server takes no part in replication. */
-    private static @Nullable ReplicationPoint point(ServerState server, MasterConnection master) {
-        if (!server.replication.streamKept) {
+    private static @Nullable ReplicationPoint point(Dataset dataset, MasterConnection master) {
+        if (!dataset.replication.streamKept) {
             return null;
         }
-        int database = server.replication.isReplica() ? master.database() : Math.max(0, server.changes.selected());
+        int database = dataset.replication.isReplica() ? master.database() : Math.max(0, dataset.changes.selected());
         return new ReplicationPoint(
-                server.replication.replid(), server.changes.offset(), database, server.changes.hasLocalWrites());
+                dataset.replication.replid(), dataset.changes.offset(), database, dataset.changes.hasLocalWrites());
     }
 }

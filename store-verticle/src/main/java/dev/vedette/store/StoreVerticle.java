@@ -4,11 +4,10 @@ import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.appendonly.StoredPosition;
+import dev.vedette.store.client.Pauses;
 import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.command.Pauses;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
@@ -116,7 +115,7 @@ public final class StoreVerticle extends VerticleBase {
         } catch (FatalConfigException e) {
             return Future.failedFuture(e);
         }
-        made.state.outOfMemory = process::outOfMemory;
+        made.memory.outOfMemory = process::outOfMemory;
         server = made;
         tellEncryption(made, encrypting);
         encrypting.onReplaced(() -> tellEncryption(made, encrypting));
@@ -124,7 +123,19 @@ public final class StoreVerticle extends VerticleBase {
         ReplicationInbox inbox = made.newInbox(garbage::collect, context);
         consumer = vertx.eventBus().localConsumer(node.store(), message -> inbox.take(message));
         ClientServer serving = new ClientServer(
-                vertx, made.state, made.dispatcher, made.users, encrypting, this::later, () -> takingChanges);
+                vertx,
+                made.instance,
+                made.dataset,
+                made.clients.registry,
+                made.memory,
+                made.stats,
+                made.commands,
+                made.endpoints,
+                made.dispatcher,
+                made.users,
+                encrypting,
+                this::later,
+                () -> takingChanges);
         clients = serving;
         Housekeeping housekeeping = new Housekeeping(made, garbage);
         made.scripting.connect(this::later, NestedIteration.of(((ContextInternal) context).nettyEventLoop()));
@@ -246,25 +257,34 @@ public final class StoreVerticle extends VerticleBase {
             loadDump(made);
             return;
         }
-        new AppendOnlyLoad(made.state, made.dispatcher, made.loader, made.snapshotEnvironment, outcome -> {
-                    made.state.tick();
-                    switch (outcome) {
-                        case AppendOnlyLoad.Outcome.Loaded loaded -> {
-                            StoredPosition.Point point = loaded.point();
-                            if (point != null) {
-                                made.roles.restore(
-                                        point.replid(), point.offset(), point.localWrites(), loaded.recent());
+        new AppendOnlyLoad(
+                        made.instance,
+                        made.dataset,
+                        made.commands,
+                        made.dispatcher,
+                        made.loader,
+                        made.snapshotEnvironment,
+                        outcome -> {
+                            made.instance.clock.tick();
+                            switch (outcome) {
+                                case AppendOnlyLoad.Outcome.Loaded loaded -> {
+                                    StoredPosition.Point point = loaded.point();
+                                    if (point != null) {
+                                        made.roles.restore(
+                                                point.replid(), point.offset(), point.localWrites(), loaded.recent());
+                                    }
+                                    made.master.select(loaded.database());
+                                    made.dataset.persistence.dirty = 0;
+                                    made.appendOnly.resume(
+                                            loaded.files(),
+                                            point == null ? 0 : point.verbatimBytes(),
+                                            pauseUntilStarted(made));
+                                }
+                                case AppendOnlyLoad.Outcome.Nothing none -> loadDump(made);
+                                case AppendOnlyLoad.Outcome.Failed(String reason) ->
+                                    ready.fail(new DataNotLoadedException(reason));
                             }
-                            made.master.select(loaded.database());
-                            made.state.persistence.dirty = 0;
-                            made.appendOnly.resume(
-                                    loaded.files(), point == null ? 0 : point.verbatimBytes(), pauseUntilStarted(made));
-                        }
-                        case AppendOnlyLoad.Outcome.Nothing none -> loadDump(made);
-                        case AppendOnlyLoad.Outcome.Failed(String reason) ->
-                            ready.fail(new DataNotLoadedException(reason));
-                    }
-                })
+                        })
                 .startWithRecovery(new ServerConnections(vertx, Objects.requireNonNull(encryption)::ofReplication));
     }
 
@@ -274,7 +294,7 @@ public final class StoreVerticle extends VerticleBase {
                 config.getPath("dbfilename"),
                 replica ? DumpLoader.Purpose.START_AS_REPLICA : DumpLoader.Purpose.START_AS_MASTER,
                 outcome -> {
-                    made.state.tick();
+                    made.instance.clock.tick();
                     switch (outcome) {
                         case DumpLoader.Outcome.Loaded(LoadedDump dump) -> {
                             loaded(made, dump);
@@ -298,17 +318,17 @@ public final class StoreVerticle extends VerticleBase {
 
     /** Pauses all clients until the AOF is open, so that no write is acknowledged without it. */
     private Consumer<@Nullable String> pauseUntilStarted(StoreServer made) {
-        made.state.pauses.begin(Pauses.Purpose.FIRST_FILE, Long.MAX_VALUE, true);
+        made.clients.pauses.begin(Pauses.Purpose.FIRST_FILE, Long.MAX_VALUE, true);
         return failure -> {
             begin(made, failure);
             if (failure == null) {
-                made.state.pauses.end(Pauses.Purpose.FIRST_FILE);
+                made.clients.pauses.end(Pauses.Purpose.FIRST_FILE);
             }
         };
     }
 
     private void loaded(StoreServer made, LoadedDump dump) {
-        made.loader.adopt(dump, made.state.keyspace);
+        made.loader.adopt(dump, made.dataset.keyspace);
         log.log(Level.INFO, String.format(Locale.ROOT, "DB loaded from disk: %.3f seconds", dump.milliseconds() / 1e3));
         ReplicationPoint point = dump.point();
         if (point == null) {
@@ -317,13 +337,13 @@ public final class StoreVerticle extends VerticleBase {
         made.roles.restore(point.replid(), point.offset(), point.localWrites(), new byte[0]);
         made.master.select(Math.max(0, point.database()));
         for (LoadedDump.DroppedKey dropped : dump.dropped()) {
-            made.state.changes.add(dropped.database(), DEL, dropped.key());
+            made.dataset.changes.add(dropped.database(), DEL, dropped.key());
         }
-        made.state.changes.endUnit(false);
+        made.dataset.changes.endUnit(false);
     }
 
     private void begin(StoreServer made, @Nullable String failure) {
-        made.state.persistence.loading = false;
+        made.dataset.persistence.loading = false;
         if (failure != null) {
             log.log(Level.WARNING, failure);
             ready.fail(new DataNotLoadedException(failure));
@@ -378,7 +398,7 @@ public final class StoreVerticle extends VerticleBase {
     private void shutDown(Set<Shutdown.Option> options) {
         // Wait for a running script, so that its writes are not saved halfway.
         server().scripting.afterwards(() -> {
-            server().state.tick();
+            server().instance.clock.tick();
             server().shutdown.begin(options);
         });
     }
@@ -388,19 +408,19 @@ public final class StoreVerticle extends VerticleBase {
         server().outbox.sendChanges();
         server().outbox.tell(new ToReplication.Closing());
         Objects.requireNonNull(clients, "not started").stopListening();
-        for (Session session : new ArrayList<>(server().state.clients.all())) {
+        for (Session session : new ArrayList<>(server().clients.registry.all())) {
             if (session.kind == Session.Kind.NORMAL) {
                 session.connection().closeAfterFlush();
             }
         }
-        ended(server().state, server().state.tick() + CLOSING_MILLIS_MAX);
+        ended(server(), server().instance.clock.tick() + CLOSING_MILLIS_MAX);
     }
 
-    private void ended(ServerState state, long deadlineMillis) {
-        boolean sending = !state.replication.replicas().isEmpty()
+    private void ended(StoreServer made, long deadlineMillis) {
+        boolean sending = !made.dataset.replication.replicas().isEmpty()
                 || Objects.requireNonNull(clients, "not started").isUsingIoThreads();
-        if (sending && state.tick() < deadlineMillis) {
-            state.clock.after(CLOSING_LOOK_MILLIS, () -> ended(state, deadlineMillis));
+        if (sending && made.instance.clock.tick() < deadlineMillis) {
+            made.instance.clock.after(CLOSING_LOOK_MILLIS, () -> ended(made, deadlineMillis));
             return;
         }
         Promise<Void> asked = shutdownAsked;
@@ -460,7 +480,8 @@ public final class StoreVerticle extends VerticleBase {
             return Future.failedFuture("the server is starting");
         }
         Promise<Buffer> answer = Promise.promise();
-        context.runOnContext(turn -> LocalClient.run(server().state, server().dispatcher, welcome, commands)
+        context.runOnContext(turn -> LocalClient.run(
+                        server().instance.clock, server().clients.registry, server().dispatcher, welcome, commands)
                 .onComplete(answer));
         return answer.future();
     }

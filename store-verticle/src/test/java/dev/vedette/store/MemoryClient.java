@@ -26,9 +26,10 @@ public final class MemoryClient implements Connection {
 
     MemoryClient(MemoryServer server) {
         this.server = server;
-        this.session = new Session(server.state.clients.nextId(), this, server.state.nowMillis());
+        this.session =
+                new Session(server.store.clients.registry.nextId(), this, server.store.instance.clock.nowMillis());
         server.store.users.resetToDefaultUser(session);
-        server.state.clients.add(session);
+        server.store.clients.registry.add(session);
     }
 
     /** Its session. */
@@ -49,17 +50,17 @@ public final class MemoryClient implements Connection {
     public @Nullable Reply command(byte[]... words) {
         unread.add(words);
         run();
-        if (server.state.persistence.loading) {
-            server.await(() -> !server.state.persistence.loading);
+        if (server.store.dataset.persistence.loading) {
+            server.await(() -> !server.store.dataset.persistence.loading);
         }
         return next();
     }
 
     private void run() {
         while (!unread.isEmpty() && !session.isBlocked() && !closed && !session.closing) {
-            server.state.tick();
+            server.store.instance.clock.tick();
             byte[] encoded = RespEncoder.commandBytes(unread.getFirst());
-            session.lastInteractionMillis = server.state.nowMillis();
+            session.lastInteractionMillis = server.store.instance.clock.nowMillis();
             if (!server.dispatcher.dispatch(session, Args.of(unread.getFirst()), encoded, 0, encoded.length)) {
                 return;
             }

@@ -3,7 +3,6 @@ package dev.vedette.store;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.testkit.Eventually;
@@ -27,7 +26,6 @@ public final class MemoryServer {
     private final ByteArrayOutputStream stream = new ByteArrayOutputStream();
 
     public final StoreServer store;
-    public final ServerState state;
     public final Dispatcher dispatcher;
 
     /** A server with those lines of configuration; its change stream is open. */
@@ -44,10 +42,9 @@ public final class MemoryServer {
         } catch (FatalConfigException | IOException e) {
             throw new IllegalArgumentException(e);
         }
-        state = store.state;
         dispatcher = store.dispatcher;
-        state.changes.open(0);
-        state.replication.streamKept = true;
+        store.dataset.changes.open(0);
+        store.dataset.replication.streamKept = true;
     }
 
     /** Whether the server has shut down. */
@@ -86,18 +83,18 @@ public final class MemoryServer {
             }
             environment.timers.remove();
             environment.nowMillis = Math.max(environment.nowMillis, next.atMillis);
-            state.tick();
+            store.instance.clock.tick();
             next.task.run();
-            state.changes.endUnit(true);
+            store.dataset.changes.endUnit(true);
         }
         environment.nowMillis = end;
-        state.tick();
+        store.instance.clock.tick();
     }
 
     /** What the commands since the last call left in the change stream. */
     public byte[] takeChanges() {
         stream.reset();
-        state.changes.take((offset, bytes, length) -> stream.write(bytes, 0, length));
+        store.dataset.changes.take((offset, bytes, length) -> stream.write(bytes, 0, length));
         return stream.toByteArray();
     }
 

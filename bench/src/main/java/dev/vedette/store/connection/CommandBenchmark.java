@@ -7,7 +7,6 @@ import dev.vedette.store.ServerEnvironment;
 import dev.vedette.store.StoreServer;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.session.Connection;
@@ -74,9 +73,9 @@ public class CommandBenchmark extends MicroBenchmark {
     private final Names keys = new Names("key:");
     private final Names names = new Names("");
     private final StoreServer store = server();
-    private final ServerState server = store.state;
+
     private final Dispatcher dispatcher = store.dispatcher;
-    private final Session session = new Session(1, new NoSocket(), server.nowMillis());
+    private final Session session = new Session(1, new NoSocket(), store.instance.clock.nowMillis());
     private final Lookahead ahead = new Lookahead();
     private final RequestParser parser = new RequestParser(new RequestParser.Limits() {
         @Override
@@ -108,7 +107,7 @@ public class CommandBenchmark extends MicroBenchmark {
     @Setup(Level.Trial)
     public void prepare() {
         store.users.resetToDefaultUser(session);
-        server.clients.add(session);
+        store.clients.registry.add(session);
         for (int i = 0; i < KEYS; i++) {
             run(bytes("SET", text(keys.of(i)), "abc"));
         }
@@ -128,7 +127,7 @@ public class CommandBenchmark extends MicroBenchmark {
             batches[i] = batch.toByteArray();
         }
         if (stream == Stream.OPEN) {
-            server.changes.open(0);
+            store.dataset.changes.open(0);
         }
     }
 
@@ -177,18 +176,18 @@ public class CommandBenchmark extends MicroBenchmark {
     }
 
     private int run(byte[] batch) {
-        server.tick();
-        dispatcher.beginRun();
+        store.instance.clock.tick();
+        dispatcher.runner().beginRun();
         int at = 0;
         while (ahead.fill(parser, batch, at, batch.length) == RequestParser.Found.COMMAND) {
-            ahead.prefetch(server.keyspace.database(session.database));
+            ahead.prefetch(store.dataset.keyspace.database(session.database));
             while (ahead.next()) {
                 at = ahead.end();
                 int start = ahead.start();
                 dispatcher.dispatch(session, ahead.args(), ahead.isCanonical() ? batch : null, start, at - start);
             }
         }
-        dispatcher.endRun();
+        dispatcher.runner().endRun();
         ahead.clear(batch);
         int length = session.replies().length();
         if (session.replies().errors() > 0) {
@@ -204,7 +203,7 @@ public class CommandBenchmark extends MicroBenchmark {
     public int run() {
         next = (next + 1) % BATCHES;
         int length = run(batches[next]);
-        server.changes.take((offset, bytes, count) -> {});
+        store.dataset.changes.take((offset, bytes, count) -> {});
         return length;
     }
 

@@ -1,18 +1,21 @@
 package dev.vedette.store.command;
 
+import dev.vedette.store.client.ClientState;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.store.memory.MemoryHeadroom;
 import dev.vedette.store.session.Args;
-import dev.vedette.store.session.ByteKey;
-import dev.vedette.store.session.Doubles;
-import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
-import java.util.LinkedHashSet;
+import dev.vedette.store.stats.ServerStats;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,47 +31,49 @@ import org.jspecify.annotations.Nullable;
  *   if (hash == null) { call.out.integer(0); return; }
  * </pre>
  *
- * <p>If the handler reports a change, the command is written to the change stream verbatim. A command whose effect
- * depends on time or randomness must substitute a deterministic one with {@link #propagate}. Instances are reused, so a
- * call is valid only during its execution.
+ * <p>A reported change is written to the change stream by the {@link Propagation}. Instances are reused, so a call is
+ * valid only during its execution.
  */
-public final class Call {
-
-    private enum Propagation {
-        VERBATIM,
-        REPLACED,
-        NOTHING
-    }
+public final class Call extends Request {
 
     private static final int PREFETCH_BATCH = 16;
-    public final ServerState server;
-    final Dispatcher dispatcher;
-
-    Session session;
-    Args args;
-    Command command;
-    Replies out;
-    private Database database;
+    private final Settings settings;
+    private final Dataset dataset;
+    private final ClientState clients;
+    private final MemoryHeadroom headroom;
+    private final ServerStats stats;
+    private final CommandTable commands;
+    private final Dispatcher dispatcher;
+    private final Propagation propagation;
     private final long[] prefetchHashes = new long[PREFETCH_BATCH];
-    private int prefetchedTo;
-    private boolean failed;
+
+    private Session session;
+    private @Nullable Command command;
+    private Database database;
     private boolean inTransaction;
     private long changes;
-    private int wordsToCome;
-    private boolean forced;
-    private Propagation propagation = Propagation.VERBATIM;
-    private byte @Nullable [] encoded;
-    private int encodedOffset;
-    private int encodedLength;
+    private int prefetchedTo;
 
-    Call(ServerState server, Dispatcher dispatcher, Session session, Args args, Command command) {
-        this.server = server;
+    Call(
+            Settings settings,
+            Dataset dataset,
+            ClientState clients,
+            MemoryHeadroom headroom,
+            ServerStats stats,
+            CommandTable commands,
+            Dispatcher dispatcher,
+            Session session) {
+        super(session.replies());
+        this.settings = settings;
+        this.dataset = dataset;
+        this.clients = clients;
+        this.headroom = headroom;
+        this.stats = stats;
+        this.commands = commands;
         this.dispatcher = dispatcher;
         this.session = session;
-        this.args = args;
-        this.command = command;
-        this.out = session.replies();
-        this.database = server.keyspace.database(session.database);
+        this.database = dataset.keyspace.database(session.database);
+        this.propagation = new Propagation(dataset.changes, this);
     }
 
     /**
@@ -78,6 +83,7 @@ public final class Call {
     void begin(Session session, Args args, Command command, boolean inTransaction) {
         if (this.session != session) {
             this.session = session;
+            out = session.replies();
         }
         if (this.args != args) {
             this.args = args;
@@ -85,40 +91,22 @@ public final class Call {
         if (this.command != command) {
             this.command = command;
         }
-        if (out != session.replies()) {
-            out = session.replies();
-        }
-        Database selected = server.keyspace.database(session.database);
+        Database selected = dataset.keyspace.database(session.database);
         if (database != selected) {
             database = selected;
-        }
-        if (propagation != Propagation.VERBATIM) {
-            propagation = Propagation.VERBATIM;
         }
         this.failed = false;
         this.inTransaction = inTransaction;
         this.changes = 0;
-        this.forced = false;
         this.prefetchedTo = 0;
+        propagation.reset();
     }
 
-    /**
-     * Sets the command's original RESP bytes, or null, so that propagation need not re-encode it. Must be called each
-     * time the call is reused.
-     */
-    void setEncoded(byte @Nullable [] array, int offset, int length) {
-        if (encoded != array) {
-            encoded = array;
-        }
-        encodedOffset = offset;
-        encodedLength = length;
-    }
-
-    /** Returns whether this call's effects are written to the change stream. */
-    private boolean propagates() {
-        return server.keyChanges.propagates()
-                && (!server.replication.isReplica() || command.has(CommandFlag.WRITE))
-                && (session.caller == null || dispatcher.scripts().propagates());
+    /** Completes the call: counts its changes, propagates it, and stores the collections that it opened. */
+    void finish() {
+        dataset.persistence.dirty += changes;
+        propagation.finish(changes > 0);
+        dataset.keyspace.writeBack();
     }
 
     // ------------------------------------------------------------------ context
@@ -128,23 +116,8 @@ public final class Call {
         return session;
     }
 
-    /** Returns the arguments, with the command name at index 0. */
-    public Args args() {
-        return args;
-    }
-
-    /** Returns the number of arguments, including the command name. */
-    public int argc() {
-        return args.count();
-    }
-
     public Command command() {
-        return command;
-    }
-
-    /** Returns the reply buffer. */
-    public Replies out() {
-        return out;
+        return Objects.requireNonNull(command);
     }
 
     /** Returns the client's selected database. */
@@ -172,18 +145,13 @@ public final class Call {
 
     /** Returns the database with the given index. */
     public Database db(int number) {
-        return server.keyspace.database(number);
+        return dataset.keyspace.database(number);
     }
 
     /** Selects another database for the client and for the rest of this call. */
     public void selectDatabase(int number) {
         session.database = number;
-        database = server.keyspace.database(number);
-    }
-
-    /** Returns the time of the current command batch, in Unix milliseconds. */
-    public long nowMillis() {
-        return server.nowMillis();
+        database = dataset.keyspace.database(number);
     }
 
     /** Returns whether the command is running inside EXEC or a script. */
@@ -209,105 +177,44 @@ public final class Call {
         return session.kind == Session.Kind.MASTER;
     }
 
-    // ------------------------------------------------------------------ errors and arguments
-
-    /** Returns whether an error reply was written, in which case the handler must return. */
-    public boolean failed() {
-        return failed;
+    @Override
+    public long nowMillis() {
+        return dataset.keyspace.nowMillis();
     }
 
-    /** Writes an error reply and marks the call as failed. */
-    public void fail(String error) {
-        out.error(error);
-        failed = true;
+    public Keyspace keyspace() {
+        return dataset.keyspace;
     }
 
-    /** Returns the argument as an array that may be retained. */
-    public byte[] bytes(int arg) {
-        return args.bytes(arg);
+    public Settings settings() {
+        return settings;
     }
 
-    /** Parses the argument as a 64-bit integer. Fails the call with Redis's standard error if it is invalid. */
-    public long integerArg(int arg) {
-        return integerArg(arg, Errors.NOT_AN_INTEGER);
+    public ServerStats stats() {
+        return stats;
     }
 
-    /** Parses the argument as a 64-bit integer. Fails the call with {@code error} if it is invalid. */
-    public long integerArg(int arg, String error) {
-        if (!args.isInteger(arg)) {
-            fail(error);
-            return 0;
-        }
-        return args.integer(arg);
+    public CommandTable commands() {
+        return commands;
     }
 
-    /** Parses the argument as an integer. Fails the call with {@code error} if it is invalid or out of range. */
-    public long integerArg(int arg, long min, long max, String error) {
-        long value = integerArg(arg, error);
-        if (!failed && (value < min || value > max)) {
-            fail(error);
-        }
-        return value;
+    public Propagation propagation() {
+        return propagation;
     }
 
-    /** Parses the argument as a 32-bit integer. Fails the call with Redis's errors if it is invalid or out of range. */
-    public int intArg(int arg) {
-        long value = integerArg(arg);
-        if (!failed && value != (int) value) {
-            fail("ERR value is out of range, value must between " + Integer.MIN_VALUE + " and " + Integer.MAX_VALUE);
-        }
-        return (int) value;
+    /** Returns whether this server is a replica. */
+    public boolean onReplica() {
+        return dataset.replication.isReplica();
     }
 
-    /**
-     * Parses the count of SRANDMEMBER and similar commands, where a negative count allows duplicates. The count can be
-     * huge, so the caller should stop writing elements once {@link Replies#isMuted} is true.
-     */
-    public long randomCountArg(int arg) {
-        long value = integerArg(arg);
-        if (!failed && value == Long.MIN_VALUE) {
-            fail("ERR value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
-        }
-        return value;
-    }
-
-    /** Parses the argument as a double. Fails the call with {@code error} if it is invalid or NaN. */
-    public double doubleArg(int arg, String error) {
-        double value = Doubles.parse(args.array(arg), args.offset(arg), args.length(arg));
-        if (Double.isNaN(value)) {
-            fail(error);
-        }
-        return value;
-    }
-
-    /** Like {@link #doubleArg(int, String)}, with Redis's standard error. */
-    public double doubleArg(int arg) {
-        return doubleArg(arg, Errors.NOT_A_FLOAT);
-    }
-
-    /**
-     * Parses the argument as a timeout in fractional seconds.
-     *
-     * @return the deadline in Unix milliseconds, or {@link Long#MAX_VALUE} for a timeout of 0 (wait forever)
-     */
-    public long deadlineArg(int arg) {
-        double seconds = Doubles.parse(args.array(arg), args.offset(arg), args.length(arg));
-        if (Double.isNaN(seconds)) {
-            fail("ERR timeout is not a float or out of range");
-            return 0;
-        }
-        double millis = Math.ceil(seconds * 1000);
-        // Redis reports a value that overflows 64 bits as negative.
-        if (millis < 0 || millis >= 0x1p63) {
-            fail("ERR timeout is negative");
-            return 0;
-        }
-        return millis == 0 || millis > Long.MAX_VALUE / 2.0 ? Long.MAX_VALUE : nowMillis() + (long) millis;
+    /** Returns whether the process has the memory for a value of this size. */
+    public boolean hasRoomFor(long bytes) {
+        return headroom.hasRoomFor(bytes);
     }
 
     /** Returns whether the client may read keys that no argument names, as SORT's BY and GET patterns do. */
     public boolean mayReadAllKeys() {
-        return dispatcher.readsAllKeys(session, command, args);
+        return fromMaster() || dispatcher.accessControl().readsAllKeys(session, command(), args);
     }
 
     // ------------------------------------------------------------------ reading keys
@@ -326,21 +233,21 @@ public final class Call {
     public @Nullable Object lookupNoNotify(int arg) {
         Object entry = peek(arg);
         if (entry == null) {
-            server.stats.keyspaceMisses++;
+            stats.keyspaceMisses++;
         } else {
-            server.stats.keyspaceHits++;
+            stats.keyspaceHits++;
         }
         return entry;
     }
 
     private @Nullable Object counted(int arg, @Nullable Object entry) {
         if (entry == null) {
-            server.stats.keyspaceMisses++;
-            if ((server.settings.notifyBits & NotifyClass.KEY_MISS.bit()) != 0) {
-                server.keyChanges.publish(NotifyClass.KEY_MISS, "keymiss", args.bytes(arg), database.number());
+            stats.keyspaceMisses++;
+            if ((settings.notifyBits & NotifyClass.KEY_MISS.bit()) != 0) {
+                dataset.keyChanges.publish(NotifyClass.KEY_MISS, "keymiss", args.bytes(arg), database.number());
             }
         } else {
-            server.stats.keyspaceHits++;
+            stats.keyspaceHits++;
         }
         return entry;
     }
@@ -415,15 +322,6 @@ public final class Call {
         return null;
     }
 
-    /** Replies with the value of a string entry. */
-    public void replyString(Object entry) {
-        if (Entries.isInteger(entry)) {
-            out.bulkInteger(Entries.integer(entry));
-        } else {
-            out.bulkOf(entry);
-        }
-    }
-
     /** Calls {@link Database#stringForChange} for a key argument. */
     public Object stringForChange(int arg, int minLength) {
         return database.stringForChange(args.array(arg), args.offset(arg), args.length(arg), minLength);
@@ -439,7 +337,7 @@ public final class Call {
      * replica, which waits for its master's DEL.
      */
     public boolean isDue(long expireAt) {
-        return expireAt <= nowMillis() && !server.persistence.loading && !server.replication.isReplica();
+        return expireAt <= nowMillis() && !dataset.persistence.loading && !dataset.replication.isReplica();
     }
 
     /** Removes a key argument. Returns false if the key is missing or has expired. */
@@ -473,16 +371,21 @@ public final class Call {
      */
     public void modified(int arg, NotifyClass notifyClass, String event) {
         changes++;
-        server.keyChanges.touched(database, args, arg);
-        if (server.settings.notifyBits != 0) {
-            server.keyChanges.publish(notifyClass, event, args.bytes(arg), database.number());
+        dataset.keyChanges.touched(database, args, arg);
+        if (settings.notifyBits != 0) {
+            dataset.keyChanges.publish(notifyClass, event, args.bytes(arg), database.number());
         }
     }
 
     /** Like {@link #modified(int, NotifyClass, String)}, but without a keyspace event or a tracking invalidation. */
     public void modifiedSilently(int arg) {
         changes++;
-        server.watches.touched(database, args, arg);
+        clients.watches.touched(database, args, arg);
+    }
+
+    /** Invalidates a key argument for WATCH and client tracking, without an event and without counting a change. */
+    public void touched(int arg) {
+        dataset.keyChanges.touched(database, args, arg);
     }
 
     /** Like {@link #modified(int, NotifyClass, String)}, for a key given as bytes. */
@@ -506,15 +409,20 @@ public final class Call {
 
     /** Like {@link #touched(int, NotifyClass, String)}, in another database. */
     public void touched(int inDatabase, byte[] key, NotifyClass notifyClass, String event) {
-        server.keyChanges.touched(server.keyspace.database(inDatabase), key);
-        server.keyChanges.publish(notifyClass, event, key, inDatabase);
+        dataset.keyChanges.touched(dataset.keyspace.database(inDatabase), key);
+        dataset.keyChanges.publish(notifyClass, event, key, inDatabase);
     }
 
     /** Publishes a keyspace event without reporting a change. */
     public void notifyOnly(int arg, NotifyClass notifyClass, String event) {
-        if (server.settings.notifyBits != 0) {
-            server.keyChanges.publish(notifyClass, event, args.bytes(arg), database.number());
+        if (settings.notifyBits != 0) {
+            dataset.keyChanges.publish(notifyClass, event, args.bytes(arg), database.number());
         }
+    }
+
+    /** Like {@link #notifyOnly(int, NotifyClass, String)}, for a key given as bytes. */
+    public void notifyOnly(byte[] key, NotifyClass notifyClass, String event) {
+        dataset.keyChanges.publish(notifyClass, event, key, database.number());
     }
 
     /** Deletes a key argument and publishes the "del" event if its collection has become empty. */
@@ -529,7 +437,7 @@ public final class Call {
     public void removeIfEmpty(byte[] key, Value value) {
         if (value.size() == 0) {
             database.remove(key, 0, key.length);
-            server.keyChanges.publish(NotifyClass.GENERIC, "del", key, database.number());
+            notifyOnly(key, NotifyClass.GENERIC, "del");
         }
     }
 
@@ -543,87 +451,6 @@ public final class Call {
         return changes;
     }
 
-    /**
-     * Writes the given command to the change stream instead of the original one, even if no change was reported. May be
-     * called several times.
-     */
-    public void propagate(byte[]... words) {
-        propagateIn(database.number(), words);
-    }
-
-    /** Like {@link #propagate}, in another database. */
-    public void propagateIn(int inDatabase, byte[]... words) {
-        propagation = Propagation.REPLACED;
-        if (propagates()) {
-            server.changes.add(inDatabase, words);
-        }
-    }
-
-    /**
-     * Allocation-free form of {@link #propagate}. Starts a command of {@code count} arguments, which must then be
-     * supplied through {@link #word}, {@link #wordArg} and {@link #wordInteger}.
-     */
-    public void propagateWords(int count) {
-        propagation = Propagation.REPLACED;
-        wordsToCome = count;
-        if (propagates()) {
-            server.changes.begin(count);
-        }
-    }
-
-    /** Appends an argument to the command started by {@link #propagateWords}. */
-    public void word(byte[] word) {
-        if (propagates()) {
-            server.changes.word(word, 0, word.length);
-        }
-        endWord();
-    }
-
-    /** Like {@link #word}, but copies an argument of the original command. */
-    public void wordArg(int arg) {
-        if (propagates()) {
-            server.changes.word(args.array(arg), args.offset(arg), args.length(arg));
-        }
-        endWord();
-    }
-
-    /** Like {@link #word}, but formats an integer in decimal. */
-    public void wordInteger(long number) {
-        if (propagates()) {
-            server.changes.word(number);
-        }
-        endWord();
-    }
-
-    private void endWord() {
-        if (--wordsToCome == 0 && propagates()) {
-            server.changes.end(database.number());
-        }
-    }
-
-    /** Suppresses propagation of the original command. */
-    public void propagateNothing() {
-        propagation = Propagation.NOTHING;
-    }
-
-    /** Propagates the command even if it reports no change (PUBLISH). */
-    public void propagateAlways() {
-        forced = true;
-    }
-
-    /** Completes the call: updates the dirty counter and propagates the original command if needed. */
-    void finish() {
-        server.persistence.dirty += changes;
-        if (propagation == Propagation.VERBATIM && (changes > 0 || forced) && propagates()) {
-            byte[] own = encoded;
-            if (own != null) {
-                server.changes.addEncoded(database.number(), own, encodedOffset, encodedLength);
-            } else {
-                server.changes.add(database.number(), args);
-            }
-        }
-    }
-
     // ------------------------------------------------------------------ blocking
 
     /**
@@ -634,8 +461,8 @@ public final class Call {
             List<byte[]> keys,
             ValueType type,
             long deadlineMillis,
-            KeyWaits.Attempt attempt,
-            KeyWaits.TimeoutReply timeoutReply) {
+            BlockedClients.Attempt attempt,
+            BlockedClients.TimeoutReply timeoutReply) {
         waitForKeys(keys, type, deadlineMillis, attempt, timeoutReply, null);
     }
 
@@ -646,40 +473,22 @@ public final class Call {
             List<byte[]> keys,
             ValueType type,
             long deadlineMillis,
-            KeyWaits.Attempt attempt,
-            KeyWaits.TimeoutReply timeoutReply,
+            BlockedClients.Attempt attempt,
+            BlockedClients.TimeoutReply timeoutReply,
             @Nullable String lossError) {
-        Set<ByteKey> awaited = new LinkedHashSet<>();
-        for (byte[] key : keys) {
-            awaited.add(new ByteKey(key));
-        }
-        KeyWaits.KeyWait wait = new KeyWaits.KeyWait(
-                server.keyWaits,
-                session,
-                database.number(),
-                List.copyOf(awaited),
-                type,
-                deadlineMillis,
-                attempt,
-                timeoutReply,
-                lossError,
-                command,
-                args.copy());
-        server.keyWaits.add(wait);
-        dispatcher.startWait(session, wait);
-    }
-
-    /** Makes the clients that are blocked on a key argument retry, because its content has changed. */
-    public void wake(int arg) {
-        if (!server.keyWaits.isEmpty()) {
-            server.keyWaits.keyAdded(database.number(), args.bytes(arg));
-        }
+        dispatcher.blocked().blockOnKeys(this, keys, type, deadlineMillis, attempt, timeoutReply, lossError);
     }
 
     /** Blocks the client on a condition other than keys. */
     public void waitFor(Session.Wait wait) {
-        session.waiting = wait;
-        dispatcher.startWait(session, wait);
+        dispatcher.blocked().block(session, wait);
+    }
+
+    /** Makes the clients that are blocked on a key argument retry, because its content has changed. */
+    public void wake(int arg) {
+        if (!clients.keyWaits.isEmpty()) {
+            clients.keyWaits.keyAdded(database.number(), args.bytes(arg));
+        }
     }
 
     /** Returns the dispatcher, for commands that run other commands (EXEC). */

@@ -1,6 +1,12 @@
 package dev.vedette.store.command;
 
 import dev.vedette.bus.local.ToStore.LinkState;
+import dev.vedette.store.client.Tracking;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.instance.Settings;
+import dev.vedette.store.memory.Eviction;
+import dev.vedette.store.memory.MemoryHeadroom;
 import dev.vedette.store.session.Session;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +17,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandChecks {
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final Tracking tracking;
+    private final MemoryHeadroom headroom;
     private final Scripts scripts;
     private final Eviction eviction;
     private boolean outOfMemory;
 
-    CommandChecks(ServerState server, Scripts scripts, Eviction eviction) {
-        this.server = server;
+    CommandChecks(
+            Instance instance,
+            Dataset dataset,
+            Tracking tracking,
+            MemoryHeadroom headroom,
+            Scripts scripts,
+            Eviction eviction) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.tracking = tracking;
+        this.headroom = headroom;
         this.scripts = scripts;
         this.eviction = eviction;
     }
@@ -29,7 +47,7 @@ public final class CommandChecks {
     @Nullable
     String protectedRefusal(Session session, Command command) {
         boolean debug = command.name().equals("debug");
-        String allowed = server.config.getString(debug ? "enable-debug-command" : "enable-module-command");
+        String allowed = instance.config.getString(debug ? "enable-debug-command" : "enable-module-command");
         if (allowed.equals("yes") || allowed.equals("local") && session.isLocal()) {
             return null;
         }
@@ -55,17 +73,10 @@ public final class CommandChecks {
      * @param commonFlags the intersection of the same flags
      */
     @Nullable
-    String refusal(
-            Session session,
-            Command command,
-            int commandBytes,
-            long anyFlags,
-            long commonFlags,
-            boolean write,
-            boolean mayReplicate) {
+    String refusal(Session session, Command command, int commandBytes, long anyFlags, long commonFlags) {
+        boolean write = writes(anyFlags);
         outOfMemory = !scripts.isBusy()
-                && (server.settings.maxMemoryBytes > 0 && !eviction.evictIfNeeded()
-                        || server.room.isFull(commandBytes));
+                && (instance.settings.maxMemoryBytes > 0 && !eviction.evictIfNeeded() || headroom.isFull(commandBytes));
         if (outOfMemory) {
             boolean queues = session.inTransaction()
                     && (!runsInsideMulti(command) || command.name().equals("multi"));
@@ -73,10 +84,10 @@ public final class CommandChecks {
                 return Errors.OOM;
             }
         }
-        if (server.tracking.isActive()) {
-            server.tracking.forgetKeysBeyondLimit();
+        if (tracking.isActive()) {
+            tracking.forgetKeysBeyondLimit();
         }
-        if ((write || command.name().equals("ping")) && !server.replication.isReplica()) {
+        if ((write || command.name().equals("ping")) && !dataset.replication.isReplica()) {
             String diskError = diskError();
             if (diskError != null) {
                 return diskError;
@@ -85,10 +96,10 @@ public final class CommandChecks {
         if (write && lacksReplicas()) {
             return Errors.NOREPLICAS;
         }
-        if (write && server.replication.isReplica() && server.settings.replicaReadOnly) {
+        if (write && dataset.replication.isReplica() && instance.settings.replicaReadOnly) {
             return Errors.READONLY;
         }
-        if (write && server.appendOnly.writeError != null) {
+        if (write && dataset.appendOnly.writeError != null) {
             return aofError();
         }
         if (session.inPubSubMode() && !allowedInPubSub(command)) {
@@ -98,19 +109,35 @@ public final class CommandChecks {
         if (isStale() && (commonFlags & CommandFlag.STALE.bit()) == 0) {
             return Errors.MASTERDOWN;
         }
-        if (server.persistence.loading && (commonFlags & CommandFlag.LOADING.bit()) == 0) {
+        if (dataset.persistence.loading && (commonFlags & CommandFlag.LOADING.bit()) == 0) {
             return Errors.LOADING;
         }
-        if (server.persistence.asyncLoading && (anyFlags & CommandFlag.NO_ASYNC_LOADING.bit()) != 0) {
+        if (dataset.persistence.asyncLoading && (anyFlags & CommandFlag.NO_ASYNC_LOADING.bit()) != 0) {
             return Errors.LOADING;
         }
         if (scripts.isBusy() && !command.has(CommandFlag.ALLOW_BUSY)) {
             return scripts.busyError();
         }
-        if (session.kind == Session.Kind.REPLICA && (mayReplicate || (anyFlags & CommandFlag.READONLY.bit()) != 0)) {
+        if (session.kind == Session.Kind.REPLICA
+                && (mayReplicate(anyFlags) || (anyFlags & CommandFlag.READONLY.bit()) != 0)) {
             return "ERR Replica can't interact with the keyspace";
         }
         return null;
+    }
+
+    static boolean writes(long flags) {
+        return (flags & CommandFlag.WRITE.bit()) != 0;
+    }
+
+    static boolean mayReplicate(long flags) {
+        return (flags & (CommandFlag.WRITE.bit() | CommandFlag.MAY_REPLICATE.bit())) != 0;
+    }
+
+    /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */
+    void evictForMaster() {
+        if (instance.settings.maxMemoryBytes > 0 && !dataset.persistence.loading) {
+            eviction.evictIfNeeded();
+        }
     }
 
     /** Returns whether memory was exhausted when the current command arrived. */
@@ -125,8 +152,8 @@ public final class CommandChecks {
 
     /** Returns the error that currently prevents all writes, or null if writes are allowed. */
     public @Nullable String writeRefusal() {
-        if (server.replication.isReplica()) {
-            return server.settings.replicaReadOnly ? Errors.READONLY : aofError();
+        if (dataset.replication.isReplica()) {
+            return instance.settings.replicaReadOnly ? Errors.READONLY : aofError();
         }
         String diskError = diskError();
         if (diskError != null) {
@@ -137,30 +164,30 @@ public final class CommandChecks {
 
     /** Returns the MISCONF error if an RDB or AOF failure blocks writes, otherwise null. */
     private @Nullable String diskError() {
-        if (server.persistence.isSavingBroken() && server.settings.stopWritesOnBgsaveError) {
+        if (dataset.persistence.isSavingBroken() && instance.settings.stopWritesOnBgsaveError) {
             return Errors.MISCONF;
         }
         return aofError();
     }
 
     private @Nullable String aofError() {
-        String fileError = server.appendOnly.writeError;
+        String fileError = dataset.appendOnly.writeError;
         return fileError == null ? null : "MISCONF Errors writing to the AOF file: " + fileError;
     }
 
     /** Returns whether this replica has lost its master and is configured not to serve stale data. */
     public boolean isStale() {
-        return server.replication.isReplica()
-                && server.replication.link != LinkState.CONNECTED
-                && !server.settings.replicaServeStaleData;
+        return dataset.replication.isReplica()
+                && dataset.replication.link != LinkState.CONNECTED
+                && !instance.settings.replicaServeStaleData;
     }
 
     private boolean lacksReplicas() {
-        Settings settings = server.settings;
+        Settings settings = instance.settings;
         return settings.minReplicasToWrite > 0
                 && settings.minReplicasMaxLagMillis > 0
-                && !server.replication.isReplica()
-                && server.replication.goodReplicas(server.nowMillis(), settings.minReplicasMaxLagMillis)
+                && !dataset.replication.isReplica()
+                && dataset.replication.goodReplicas(instance.clock.nowMillis(), settings.minReplicasMaxLagMillis)
                         < settings.minReplicasToWrite;
     }
 

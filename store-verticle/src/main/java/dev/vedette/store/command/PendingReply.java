@@ -25,9 +25,9 @@ public final class PendingReply {
         }
         if (error == null) {
             session.replies().ok();
-            dispatcher.endWait(session);
+            dispatcher.blocked().endWait(session);
         } else {
-            dispatcher.endWait(session, error);
+            dispatcher.blocked().endWait(session, error);
         }
     }
 }

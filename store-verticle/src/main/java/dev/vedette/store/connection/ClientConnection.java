@@ -64,8 +64,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
     /** Creates a connection with a new session. */
     static ClientConnection open(Clients clients, NetSocket socket, String remote, String local) {
         ClientConnection connection = new ClientConnection(clients, socket, remote, local);
-        Session session = new Session(
-                clients.server().clients.nextId(), connection, clients.server().tick());
+        Session session = new Session(clients.registry.nextId(), connection, clients.instance.clock.tick());
         connection.session = session;
         connection.output = new ClientOutput(clients, connection, session);
         connection.input = new ClientInput(clients, connection, session, connection.output);
@@ -177,10 +176,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
      * pending output.
      */
     void beforeWrite(long bytes) {
-        clients.server().stats.totalWritesProcessed++;
+        clients.stats.totalWritesProcessed++;
         boolean toLoop = clients.ioThreads().wrote(activity, bytes);
         if (!(output.path() instanceof DirectPath home)) {
-            clients.server().stats.ioThreadedWrites++;
+            clients.stats.ioThreadedWrites++;
             if (!clients.ioThreads().wantsSockets()) {
                 recall();
             }
@@ -337,7 +336,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
                 clients.bug("Bug in the connection of client id=" + session.id() + " addr=" + remote, cause);
             } finally {
                 if (cause instanceof OutOfMemoryError full) {
-                    clients.server().outOfMemory.accept(full);
+                    clients.memory.outOfMemory.accept(full);
                 }
             }
         }

@@ -65,12 +65,12 @@ final class ClientInput {
 
         @Override
         public long bulkBytesMax() {
-            return clients.server().settings.protoMaxBulkLen;
+            return clients.instance.settings.protoMaxBulkLen;
         }
 
         @Override
         public boolean hasRoomFor(long bytes) {
-            return clients.server().clientMemory.hasRoomFor(bytes);
+            return clients.memory.clients.hasRoomFor(bytes);
         }
 
         @Override
@@ -102,7 +102,7 @@ final class ClientInput {
         if (!admits(length)) {
             return;
         }
-        clients.server().stats.ioThreadedReads++;
+        clients.stats.ioThreadedReads++;
         if (inputLength == 0 && !isHeldUp()) {
             run(read.array(), read.from(), read.end(), read);
         } else {
@@ -119,10 +119,10 @@ final class ClientInput {
         if (ended || client.closing) {
             return false;
         }
-        clients.server().stats.netInputBytes += length;
-        clients.server().stats.totalReadsProcessed++;
+        clients.stats.netInputBytes += length;
+        clients.stats.totalReadsProcessed++;
         long total = (long) inputLength + nestedInput.length + length;
-        if (total + parser.heldBytes() > clients.server().settings.queryBufferLimitBytes
+        if (total + parser.heldBytes() > clients.instance.settings.queryBufferLimitBytes
                 || total > Integer.MAX_VALUE - 16) {
             clients.log(
                     Level.WARNING,
@@ -175,8 +175,8 @@ final class ClientInput {
 
     /** Runs the commands in the byte range and keeps the unprocessed rest. */
     private void run(byte[] bytes, int from, int end, @Nullable ParsedRead read) {
-        clients.server().tick();
-        client.lastInteractionMillis = clients.server().nowMillis();
+        clients.instance.clock.tick();
+        client.lastInteractionMillis = clients.instance.clock.nowMillis();
         running = true;
         batch = bytes;
         batchAt = from;
@@ -185,7 +185,7 @@ final class ClientInput {
             client.replies().borrow(clients.borrowReplyArray());
         }
         Lookahead ahead = clients.borrowLookahead();
-        clients.dispatcher().beginRun();
+        clients.dispatcher().runner().beginRun();
         try {
             while (!ended && !client.closing && !client.isBlocked() && !output.isBackedUp() && step(ahead, read)) {
                 if (client.replies().length() > GATHERED_BYTES
@@ -196,7 +196,7 @@ final class ClientInput {
         } finally {
             running = false;
             batch = NONE;
-            clients.dispatcher().endRun();
+            clients.dispatcher().runner().endRun();
             ahead.clear(read == null ? clients.scratch(0) : bytes);
             clients.giveBack(ahead);
             // Write now: the transport may read from many other connections before it calls channelReadComplete for
@@ -221,12 +221,12 @@ final class ClientInput {
                 batchAt = parser.next();
                 return noCommand(found);
             }
-            ahead.prefetch(clients.server().keyspace.database(client.database));
+            ahead.prefetch(clients.dataset.keyspace.database(client.database));
             ahead.next();
         }
         int start = ahead.start();
         batchAt = ahead.end();
-        Command command = ahead.command(clients.server().commands);
+        Command command = ahead.command(clients.commands);
         boolean done = !connection.waitsForSocket(command)
                 && clients.dispatcher()
                         .dispatch(
@@ -261,7 +261,7 @@ final class ClientInput {
     private boolean noCommand(RequestParser.Found found) {
         if (found == RequestParser.Found.BROKEN) {
             client.replies().error(parser.error());
-            clients.server().stats.countError(parser.error());
+            clients.stats.countError(parser.error());
             clients.log(
                     Level.DEBUG,
                     "Protocol error (" + parser.error() + ") from client id=" + client.id() + " addr="

@@ -1,7 +1,8 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.machine.Jars;
 import dev.vedette.store.machine.ProcessLimits;
 import java.lang.System.Logger.Level;
@@ -19,7 +20,8 @@ final class ClientLimit {
     private static final int FEW_DESCRIPTORS = 2048;
     private static final int MANY_CLIENTS = 256;
 
-    private final ServerState server;
+    private final Instance instance;
+    private final ClientRegistry registry;
     private final long descriptors;
     /** Descriptors that the process itself uses, such as for jars and selectors. */
     private final int own;
@@ -28,21 +30,22 @@ final class ClientLimit {
      * @param descriptors the limit from {@code ulimit -n}
      * @param own the number of descriptors in use without any client
      */
-    ClientLimit(ServerState server, long descriptors, int own) {
-        this.server = server;
+    ClientLimit(Instance instance, ClientRegistry registry, long descriptors, int own) {
+        this.instance = instance;
+        this.registry = registry;
         this.descriptors = descriptors;
         this.own = own;
     }
 
     /** Returns the limit for this process. It allows for the descriptors that are open now and for all jars. */
-    static ClientLimit ofProcess(ServerState server) {
+    static ClientLimit ofProcess(Instance instance, ClientRegistry registry) {
         long descriptors = ProcessLimits.descriptors();
         boolean few = descriptors <= FEW_DESCRIPTORS;
         if (few) {
             Jars.openAll();
         }
-        int own = ProcessLimits.openDescriptors() - server.clients.count();
-        return new ClientLimit(server, descriptors, few ? own : own + Jars.COUNT_MAX);
+        int own = ProcessLimits.openDescriptors() - registry.count();
+        return new ClientLimit(instance, registry, descriptors, few ? own : own + Jars.COUNT_MAX);
     }
 
     /** Opens all jars once there are many clients, long before a connection flood could use up the descriptors. */
@@ -63,24 +66,24 @@ final class ClientLimit {
      */
     @Nullable
     String apply() {
-        long wanted = server.config.getLong("maxclients");
+        long wanted = instance.config.getLong("maxclients");
         long most = clientsMax();
         if (wanted > most) {
-            server.log.log(
+            instance.log.log(
                     Level.WARNING,
                     "maxclients " + wanted + " needs at least " + (wanted + own + RESERVED) + " file descriptors.");
             if (most <= 0) {
                 return "Cannot start with an open file limit of " + descriptors + ". Raise 'ulimit -n' to at least "
                         + (own + RESERVED + 1) + ".";
             }
-            server.config.assign("maxclients", Long.toString(most));
-            server.settings.maxClients = (int) most;
-            server.log.log(
+            instance.config.assign("maxclients", Long.toString(most));
+            instance.settings.maxClients = (int) most;
+            instance.log.log(
                     Level.WARNING,
                     "Reduced maxclients to " + most + " because the open file limit is " + descriptors
                             + ". Raise 'ulimit -n' to allow more clients.");
         }
-        server.config.onChange(this::refusal, "maxclients");
+        instance.config.onChange(this::refusal, "maxclients");
         return null;
     }
 

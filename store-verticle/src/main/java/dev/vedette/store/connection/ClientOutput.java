@@ -67,7 +67,7 @@ final class ClientOutput implements Replies.Outlet {
         this.clients = clients;
         this.connection = connection;
         this.client = client;
-        this.outputLimit = new OutputLimitWatch(clients.server());
+        this.outputLimit = new OutputLimitWatch(clients.instance, clients.stats);
     }
 
     // ------------------------------------------------------------------ the path
@@ -159,7 +159,7 @@ final class ClientOutput implements Replies.Outlet {
 
     /** Replaces the replies to writes that met a disk error. All unconfirmed replies must be in {@link #pieces}. */
     private void settleWrites() {
-        AppendOnlyState file = clients.server().appendOnly;
+        AppendOnlyState file = clients.dataset.appendOnly;
         if (unconfirmed.anyFailed(file.progress::hasFailed) && !overLimit && !closed) {
             byte[] error = ("-MISCONF Errors writing to the AOF file: " + file.writeError
                             + ". The command was executed, but a restart may undo it.\r\n")
@@ -197,7 +197,7 @@ final class ClientOutput implements Replies.Outlet {
             path.closeAfterWrites();
         }
         if (!closed && !connection.isRunning()) {
-            clients.server().clientMemory.check(client);
+            clients.memory.clients.check(client);
         }
     }
 
@@ -218,7 +218,7 @@ final class ClientOutput implements Replies.Outlet {
             return;
         }
         takenBytes = 0;
-        clients.server().stats.netOutputBytes += length;
+        clients.stats.netOutputBytes += length;
         connection.beforeWrite(replies.lent().isEmpty() ? length : replies.heldBytes());
         if (length > UNCOUNTED_BYTES) {
             checkOutputLimits(pendingBytes() + length - UNCOUNTED_BYTES);
@@ -261,7 +261,7 @@ final class ClientOutput implements Replies.Outlet {
                 || !relay.share(message, replies.protocol() == 3)) {
             return false;
         }
-        clients.server().stats.netOutputBytes += message.length;
+        clients.stats.netOutputBytes += message.length;
         sharedMessages = true;
         wrote = true;
         return true;
@@ -273,7 +273,7 @@ final class ClientOutput implements Replies.Outlet {
         for (Replies.Lent part : lent) {
             addPiece(Unpooled.wrappedBuffer(array, from, part.at() - from));
             addPiece(Unpooled.wrappedBuffer(part.array(), part.offset(), part.count()));
-            clients.server().stats.netOutputBytes += part.count();
+            clients.stats.netOutputBytes += part.count();
             from = part.at();
         }
         addPiece(Unpooled.wrappedBuffer(array, from, length - from));
@@ -281,7 +281,7 @@ final class ClientOutput implements Replies.Outlet {
 
     @Override
     public void take(byte[] array, int length, List<Replies.Lent> lent) {
-        clients.server().stats.netOutputBytes += length;
+        clients.stats.netOutputBytes += length;
         takenBytes += length;
         addPieces(array, length, lent);
     }
@@ -289,7 +289,7 @@ final class ClientOutput implements Replies.Outlet {
     /** Called during a command. A client that exceeds its limit is closed after the command. */
     @Override
     public boolean wants(long bytes) {
-        if (takenBytes + bytes > Math.min(REPLY_BYTES_MAX, clients.server().room.clientBytesMax())) {
+        if (takenBytes + bytes > Math.min(REPLY_BYTES_MAX, clients.memory.headroom.clientBytesMax())) {
             outputLimit.report(client);
         } else if (!outputLimit.isOver(client, pendingBytes() + bytes - UNCOUNTED_BYTES)) {
             return true;
@@ -382,7 +382,7 @@ final class ClientOutput implements Replies.Outlet {
     }
 
     private long unreadBytesMax() {
-        return clients.server().clientMemory.unreadBytesMax(client, UNREAD_REPLIES_BYTES_MAX);
+        return clients.memory.clients.unreadBytesMax(client, UNREAD_REPLIES_BYTES_MAX);
     }
 
     /** Closes the client if its unsent replies exceed client-output-buffer-limit. */

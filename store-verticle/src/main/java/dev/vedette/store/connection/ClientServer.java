@@ -1,10 +1,16 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.store.client.ClientRegistry;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.instance.Endpoints;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.memory.MemoryState;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.ServerStats;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -34,7 +40,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClientServer {
 
     private final Vertx vertx;
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ClientRegistry registry;
+    private final Endpoints endpoints;
     private final Clients clients;
     private final ListeningPort plain;
     private final ListeningPort encrypted;
@@ -50,32 +59,53 @@ public final class ClientServer {
      */
     public ClientServer(
             Vertx vertx,
-            ServerState server,
+            Instance instance,
+            Dataset dataset,
+            ClientRegistry registry,
+            MemoryState memory,
+            ServerStats stats,
+            CommandTable commands,
+            Endpoints endpoints,
             Dispatcher dispatcher,
             Users users,
             CurrentEncryption encryption,
             Executor loop,
             BooleanSupplier changesUnderWay) {
         this.vertx = vertx;
-        this.server = server;
-        server.encryption = encryption::ifEnabled;
-        IoThreads ioThreads = new IoThreads((ContextInternal) vertx.getOrCreateContext(), server);
-        Clients all = new Clients(server, dispatcher, users, ioThreads, loop, changesUnderWay);
+        this.instance = instance;
+        this.dataset = dataset;
+        this.registry = registry;
+        this.endpoints = endpoints;
+        endpoints.encryption = encryption::ifEnabled;
+        IoThreads ioThreads =
+                new IoThreads((ContextInternal) vertx.getOrCreateContext(), instance, dataset, stats, commands);
+        Clients all = new Clients(
+                instance,
+                dataset,
+                registry,
+                memory,
+                stats,
+                commands,
+                dispatcher,
+                users,
+                ioThreads,
+                loop,
+                changesUnderWay);
         this.clients = all;
         Set<Integer> left = new HashSet<>();
         this.plain = new ListeningPort(
                 "port",
                 vertx,
-                server.config,
-                server.log,
-                address -> open(vertx, server, address, socket -> all.accept(socket, false, null)),
+                instance.config,
+                instance.log,
+                address -> open(vertx, address, socket -> all.accept(socket, false, null)),
                 left);
         this.encrypted = new ListeningPort(
                 "tls-port",
                 vertx,
-                server.config,
-                server.log,
-                address -> open(vertx, server, address, socket -> all.accept(socket, false, encryption.required())),
+                instance.config,
+                instance.log,
+                address -> open(vertx, address, socket -> all.accept(socket, false, encryption.required())),
                 left);
     }
 
@@ -89,15 +119,15 @@ public final class ClientServer {
 
     /** Starts listening. Fails if a mandatory address cannot be bound, or if no address can. */
     public Future<Void> listen() {
-        server.config.onChange(changed -> move(plain), "port", "bind");
-        server.config.onChange(changed -> move(encrypted), "tls-port", "bind");
-        server.appendOnly.progress.onProgress(clients::diskMoved);
+        instance.config.onChange(changed -> move(plain), "port", "bind");
+        instance.config.onChange(changed -> move(encrypted), "tls-port", "bind");
+        dataset.appendOnly.progress.onProgress(clients::diskMoved);
         clients.ioThreads().begin();
         return plain.listen()
                 .compose(bound -> encrypted.listen())
                 .compose(bound -> listenUnix())
                 .compose(bound -> {
-                    String refusal = ClientLimit.ofProcess(server).apply();
+                    String refusal = ClientLimit.ofProcess(instance, registry).apply();
                     if (refusal != null) {
                         return Future.failedFuture(FatalConfigException.logged(refusal));
                     }
@@ -107,43 +137,38 @@ public final class ClientServer {
 
     private @Nullable String move(ListeningPort port) {
         String refusal = port.move();
-        server.listening = Future.join(plain.moved(), encrypted.moved());
+        endpoints.listening = Future.join(plain.moved(), encrypted.moved());
         return refusal;
     }
 
-    private static Future<NetServer> open(
-            Vertx vertx, ServerState server, SocketAddress address, Handler<NetSocket> accept) {
+    private Future<NetServer> open(Vertx vertx, SocketAddress address, Handler<NetSocket> accept) {
         NetServerOptions options = new NetServerOptions()
                 .setReuseAddress(true)
                 .setTcpNoDelay(true)
-                .setTcpKeepAlive(server.config.getInt("tcp-keepalive") > 0)
-                .setAcceptBacklog(server.config.getInt("tcp-backlog"));
+                .setTcpKeepAlive(instance.config.getInt("tcp-keepalive") > 0)
+                .setAcceptBacklog(instance.config.getInt("tcp-backlog"));
         return vertx.createNetServer(options)
                 .connectHandler(accept)
                 .exceptionHandler(
-                        failure -> server.log.log(Level.DEBUG, "Accepting a client failed: " + failure.getMessage()))
+                        failure -> instance.log.log(Level.DEBUG, "Accepting a client failed: " + failure.getMessage()))
                 .listen(address);
     }
 
     private Future<Void> listenUnix() {
-        String path = server.config.getString("unixsocket");
+        String path = instance.config.getString("unixsocket");
         if (path.isEmpty()) {
             return Future.succeededFuture();
         }
-        Path file = server.config.getPath("unixsocket");
+        Path file = instance.config.getPath("unixsocket");
         UnixSocketName name;
         try {
             Files.deleteIfExists(file);
             name = UnixSocketName.of(
-                    file, server.config.getInt("unixsocketperm"), server.config.getString("unixsocketgroup"));
+                    file, instance.config.getInt("unixsocketperm"), instance.config.getString("unixsocketgroup"));
         } catch (IOException e) {
             return Future.failedFuture(new IOException("Failed opening Unix socket: " + e, e));
         }
-        return open(
-                        vertx,
-                        server,
-                        SocketAddress.domainSocketAddress(name.text()),
-                        socket -> clients.accept(socket, true, null))
+        return open(vertx, SocketAddress.domainSocketAddress(name.text()), socket -> clients.accept(socket, true, null))
                 .map(listening -> {
                     unix.add(listening);
                     settle(name);
@@ -183,9 +208,9 @@ public final class ClientServer {
             unix.forEach(listening -> closing.add(stop(listening)));
             unix.clear();
             try {
-                Files.deleteIfExists(server.config.getPath("unixsocket"));
+                Files.deleteIfExists(instance.config.getPath("unixsocket"));
             } catch (IOException e) {
-                server.log.log(Level.WARNING, "Cannot remove the Unix socket: " + e.getMessage());
+                instance.log.log(Level.WARNING, "Cannot remove the Unix socket: " + e.getMessage());
             }
         }
         return Future.join(List.copyOf(closing)).mapEmpty();
@@ -203,7 +228,7 @@ public final class ClientServer {
 
     /** Closes all remaining client connections. */
     public void hangUp() {
-        for (Session session : new ArrayList<>(server.clients.all())) {
+        for (Session session : new ArrayList<>(registry.all())) {
             if (session.connection() instanceof ClientConnection connection) {
                 connection.closeNow();
             }

@@ -2,12 +2,17 @@ package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.memory.MemoryState;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.ServerStats;
 import dev.vedette.wire.tls.Encryption;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -43,7 +48,12 @@ final class Clients {
                     + " this machine), but only if no untrusted host can reach the port.\r\n")
             .getBytes(StandardCharsets.US_ASCII);
 
-    private final ServerState server;
+    final Instance instance;
+    final Dataset dataset;
+    final ClientRegistry registry;
+    final MemoryState memory;
+    final ServerStats stats;
+    final CommandTable commands;
     private final Dispatcher dispatcher;
     private final Executor loop;
     private final Users users;
@@ -71,22 +81,28 @@ final class Clients {
      * @param changesUnderWay whether changes are waiting to be sent to replicas at the end of this event-loop iteration
      */
     Clients(
-            ServerState server,
+            Instance instance,
+            Dataset dataset,
+            ClientRegistry registry,
+            MemoryState memory,
+            ServerStats stats,
+            CommandTable commands,
             Dispatcher dispatcher,
             Users users,
             IoThreads ioThreads,
             Executor loop,
             BooleanSupplier changesUnderWay) {
-        this.server = server;
+        this.instance = instance;
+        this.dataset = dataset;
+        this.registry = registry;
+        this.memory = memory;
+        this.stats = stats;
+        this.commands = commands;
         this.dispatcher = dispatcher;
         this.loop = loop;
         this.changesUnderWay = changesUnderWay;
         this.users = users;
         this.ioThreads = ioThreads;
-    }
-
-    ServerState server() {
-        return server;
     }
 
     Users users() {
@@ -149,11 +165,11 @@ final class Clients {
     }
 
     void log(Level level, String text) {
-        server.log.log(level, text);
+        instance.log.log(level, text);
     }
 
     void bug(String text, Throwable cause) {
-        server.log.log(Level.ERROR, text, cause);
+        instance.log.log(Level.ERROR, text, cause);
     }
 
     // ------------------------------------------------------------------ connecting and disconnecting
@@ -164,7 +180,7 @@ final class Clients {
      * @param encryption null for a plaintext connection
      */
     void accept(NetSocket socket, boolean unixSocket, @Nullable Encryption encryption) {
-        AcceptPause.watch(socket, server.log);
+        AcceptPause.watch(socket, instance.log);
         if (!unixSocket && socket.remoteAddress() == null) {
             // The peer reset the connection while it waited to be accepted.
             socket.exceptionHandler(reset -> {});
@@ -172,13 +188,13 @@ final class Clients {
             return;
         }
         NetSocketInternal internal = (NetSocketInternal) socket;
-        String remote = unixSocket ? server.config.getString("unixsocket") + ":0" : text(socket.remoteAddress());
-        String local = unixSocket ? server.config.getString("unixsocket") + ":0" : text(socket.localAddress());
+        String remote = unixSocket ? instance.config.getString("unixsocket") + ":0" : text(socket.remoteAddress());
+        String local = unixSocket ? instance.config.getString("unixsocket") + ":0" : text(socket.localAddress());
         Channel channel = internal.channelHandlerContext().channel();
-        ClientLimit.counted(server.clients.count());
+        ClientLimit.counted(registry.count());
         byte[] refusal = refusal(socket, unixSocket);
         if (refusal.length > 0) {
-            server.stats.rejectedConnections++;
+            stats.rejectedConnections++;
             if (encryption != null) {
                 socket.close(); // sending the error would require a TLS handshake
                 return;
@@ -187,14 +203,14 @@ final class Clients {
             return;
         }
         if (!unixSocket) {
-            KeepAlive.set(channel, server.config.getInt("tcp-keepalive"));
+            KeepAlive.set(channel, instance.config.getInt("tcp-keepalive"));
         }
         ClientConnection connection = ClientConnection.open(this, socket, remote, local);
         Session session = connection.session();
         session.unixSocket = unixSocket;
         users.resetToDefaultUser(session);
-        server.clients.add(session);
-        server.stats.connectionsReceived++;
+        registry.add(session);
+        stats.connectionsReceived++;
         channel.pipeline().addFirst("resp", connection);
         socket.shutdownHandler(elsewhere -> {}); // keep the client when its listening socket closes
         log(Level.DEBUG, "Accepted " + remote);
@@ -219,11 +235,11 @@ final class Clients {
     }
 
     private byte[] refusal(NetSocket socket, boolean unixSocket) {
-        if (server.clients.count() >= server.settings.maxClients) {
+        if (registry.count() >= instance.settings.maxClients) {
             return TOO_MANY;
         }
         if (!unixSocket
-                && server.config.getBool("protected-mode")
+                && instance.config.getBool("protected-mode")
                 && users.isDefaultOpen()
                 && !isLoopback(socket.remoteAddress())) {
             return PROTECTED;
@@ -284,7 +300,7 @@ final class Clients {
      * socket buffer for every replica that keeps up, and survives a crash of this process.
      */
     boolean mustFollowChanges() {
-        return changesUnderWay.getAsBoolean() && !server.replication.replicas().isEmpty();
+        return changesUnderWay.getAsBoolean() && !dataset.replication.replicas().isEmpty();
     }
 
     /**
@@ -320,7 +336,7 @@ final class Clients {
      * reflect.
      */
     boolean mustFollowDisk(Session client) {
-        return server.appendOnly.progress.holds(client.seenSequence, client.changedSequence);
+        return dataset.appendOnly.progress.holds(client.seenSequence, client.changedSequence);
     }
 
     /** Registers an output to be notified through {@link ClientOutput#aofCaughtUp} when the AOF has caught up. */
@@ -333,7 +349,7 @@ final class Clients {
         if (behindDisk.isEmpty()) {
             return;
         }
-        if (server.replication.replicas().isEmpty()) {
+        if (dataset.replication.replicas().isEmpty()) {
             answerBehindDisk();
         } else {
             loop.execute(answerBehindDisk);
@@ -362,9 +378,9 @@ final class Clients {
      */
     void everySecond() {
         writeBuffers.freeUnused();
-        long now = server.nowMillis();
-        long timeoutMillis = server.settings.timeoutSeconds * 1000L;
-        for (Session session : new ArrayList<>(server.clients.all())) {
+        long now = instance.clock.nowMillis();
+        long timeoutMillis = instance.settings.timeoutSeconds * 1000L;
+        for (Session session : new ArrayList<>(registry.all())) {
             if (!(session.connection() instanceof ClientConnection connection)
                     || connection.isHandedOver()
                     || connection.isRunning()) {
@@ -374,7 +390,7 @@ final class Clients {
             if (timeoutMillis > 0
                     && idleMillis > timeoutMillis
                     && !session.isBlocked()
-                    && session.subscriptions() == 0
+                    && !session.isSubscribed()
                     && session.kind == Session.Kind.NORMAL) {
                 log(Level.DEBUG, "Closing idle client");
                 connection.closeNow();

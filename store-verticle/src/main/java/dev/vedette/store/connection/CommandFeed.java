@@ -1,7 +1,7 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Session;
@@ -22,7 +22,7 @@ abstract class CommandFeed implements Connection {
     /** An empty buffer larger than this is released. */
     private static final int KEPT_BYTES_MAX = 1 << 20;
 
-    private final ServerState server;
+    private final Keyspace keyspace;
     private final Dispatcher dispatcher;
     private final RequestParser parser;
     private final Lookahead ahead = new Lookahead();
@@ -55,14 +55,10 @@ abstract class CommandFeed implements Connection {
         }
     }
 
-    CommandFeed(ServerState server, Dispatcher dispatcher, boolean isFile) {
-        this.server = server;
+    CommandFeed(Keyspace keyspace, Dispatcher dispatcher, boolean isFile) {
+        this.keyspace = keyspace;
         this.dispatcher = dispatcher;
         this.parser = new RequestParser(new Limits(isFile));
-    }
-
-    final ServerState server() {
-        return server;
     }
 
     final Dispatcher dispatcher() {
@@ -182,7 +178,7 @@ abstract class CommandFeed implements Connection {
                     passOn();
                     continue;
                 }
-                ahead.prefetch(server.keyspace.database(session().database));
+                ahead.prefetch(keyspace.database(session().database));
                 ahead.next();
             }
             parsed = ahead.end();

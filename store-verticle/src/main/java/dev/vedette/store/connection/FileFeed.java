@@ -1,7 +1,8 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ public final class FileFeed extends CommandFeed {
 
     private static final RequestParser.Limits OF_FILE = new Limits(true);
 
+    private final Instance instance;
     private final String fileName;
     private final boolean staleKeysInBase;
     private @Nullable Session session;
@@ -28,8 +30,14 @@ public final class FileFeed extends CommandFeed {
      *     base after dropping its expired keys from memory, so a logged command may collide with such a key.
      */
     public FileFeed(
-            ServerState server, Dispatcher dispatcher, String fileName, long position, boolean staleKeysInBase) {
-        super(server, dispatcher, true);
+            Instance instance,
+            Keyspace keyspace,
+            Dispatcher dispatcher,
+            String fileName,
+            long position,
+            boolean staleKeysInBase) {
+        super(keyspace, dispatcher, true);
+        this.instance = instance;
         this.fileName = fileName;
         this.position = position;
         this.staleKeysInBase = staleKeysInBase;
@@ -43,7 +51,7 @@ public final class FileFeed extends CommandFeed {
     /** Executes the next bytes. Afterwards check {@link #isMalformed} and {@link #rejection}. */
     public void take(byte[] bytes, int count) {
         add(bytes, count);
-        server().tick();
+        instance.clock.tick();
         run();
     }
 
@@ -106,7 +114,7 @@ public final class FileFeed extends CommandFeed {
     Session session() {
         Session present = session;
         if (present == null) {
-            present = new Session(-1, this, server().nowMillis());
+            present = new Session(-1, this, instance.clock.nowMillis());
             present.kind = Session.Kind.MASTER;
             present.authenticated = true;
             session = present;
@@ -137,7 +145,7 @@ public final class FileFeed extends CommandFeed {
         boolean tolerated = failure.isScript() || staleKeysInBase;
         if (tolerated) {
             skipped |= !failure.isScript();
-            server().log.log(System.Logger.Level.WARNING, describe(failure) + " Loading continues.");
+            instance.log.log(System.Logger.Level.WARNING, describe(failure) + " Loading continues.");
         }
         return tolerated;
     }

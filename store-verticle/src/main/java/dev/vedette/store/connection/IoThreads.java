@@ -1,6 +1,9 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.stats.ServerStats;
 import dev.vedette.store.thread.Doorbell;
 import dev.vedette.store.thread.Scheduling;
 import io.netty.channel.EventLoop;
@@ -35,7 +38,10 @@ final class IoThreads {
 
     private final ContextInternal context;
     private final EventLoop storeLoop;
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ServerStats stats;
+    private final CommandTable commands;
     private final IoPolicy policy;
     private final List<LoopLink> links = new ArrayList<>();
     private final Runnable endIteration = this::endIteration;
@@ -45,20 +51,23 @@ final class IoThreads {
     private boolean publishScheduled;
     private boolean behindReplicas;
 
-    IoThreads(ContextInternal context, ServerState server) {
+    IoThreads(ContextInternal context, Instance instance, Dataset dataset, ServerStats stats, CommandTable commands) {
         this.context = context;
         this.storeLoop = context.nettyEventLoop();
-        this.server = server;
+        this.instance = instance;
+        this.dataset = dataset;
+        this.stats = stats;
+        this.commands = commands;
         this.policy = new IoPolicy(
-                server.config, Runtime.getRuntime().availableProcessors(), System.getenv(IoPolicy.FORCING_VARIABLE));
+                instance.config, Runtime.getRuntime().availableProcessors(), System.getenv(IoPolicy.FORCING_VARIABLE));
     }
 
     /** Starts monitoring the load. */
     void begin() {
         enabled = policy.loops() > 0;
         if (enabled) {
-            policy.configure(server.config);
-            server.config.onChange(
+            policy.configure(instance.config);
+            instance.config.onChange(
                     changed -> {
                         policy.configure(changed);
                         return null;
@@ -82,7 +91,7 @@ final class IoThreads {
     /** Moves a socket with no unsent output to the loop that has the fewest sockets. */
     void lend(ClientConnection connection, DirectPath home) {
         if (group != null || start()) {
-            server.stats.ioThreadsActive = true;
+            stats.ioThreadsActive = true;
             Collections.min(links, Comparator.comparingInt(LoopLink::sockets)).lend(connection, home);
         }
     }
@@ -98,7 +107,7 @@ final class IoThreads {
             for (int i = 0; i < policy.loops(); i++) {
                 EventLoop loop = loops.next();
                 loop.execute(Scheduling::useShortTimeSlice);
-                links.add(new LoopLink(server, storeLoop, bell, loop, this::publishSoon));
+                links.add(new LoopLink(dataset.keyspace, commands, storeLoop, bell, loop, this::publishSoon));
             }
         } catch (RuntimeException | LinkageError | OutOfMemoryError refused) {
             enabled = false;
@@ -106,11 +115,11 @@ final class IoThreads {
             if (loops != null) {
                 loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             }
-            server.log.log(Level.WARNING, "Cannot start I/O threads; continuing with a single thread", refused);
+            instance.log.log(Level.WARNING, "Cannot start I/O threads; continuing with a single thread", refused);
             return false;
         }
         group = loops;
-        server.log.log(Level.INFO, "Started " + policy.loops() + " I/O threads in addition to the command thread");
+        instance.log.log(Level.INFO, "Started " + policy.loops() + " I/O threads in addition to the command thread");
         return true;
     }
 
@@ -119,7 +128,7 @@ final class IoThreads {
         if (!policy.usesLoops()) {
             links.forEach(link -> link.recall(RECALLS_MAX));
         }
-        server.stats.ioThreadsActive = hasSockets();
+        stats.ioThreadsActive = hasSockets();
     }
 
     boolean hasSockets() {
@@ -147,7 +156,7 @@ final class IoThreads {
             LoopLink link = links.get(i);
             if (link.hasReports()) {
                 link.readReports();
-                if (server.replication.replicas().isEmpty()) {
+                if (dataset.replication.replicas().isEmpty()) {
                     link.mark();
                     link.publish(); // this I/O loop can write while the next loop's commands run
                 }
@@ -172,7 +181,7 @@ final class IoThreads {
     private void endIteration() {
         publishScheduled = false;
         links.forEach(LoopLink::mark);
-        if (server.replication.replicas().isEmpty()) {
+        if (dataset.replication.replicas().isEmpty()) {
             publish();
         } else {
             behindReplicas = true;

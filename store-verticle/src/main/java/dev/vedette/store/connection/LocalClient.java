@@ -1,7 +1,8 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.instance.Clock;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Session;
@@ -39,13 +40,17 @@ public final class LocalClient implements Connection {
      * @return the raw RESP2 reply to the last command, or the first error reply
      */
     public static Future<Buffer> run(
-            ServerState server, Dispatcher dispatcher, Consumer<Session> welcome, List<Args> commands) {
+            Clock clock,
+            ClientRegistry registry,
+            Dispatcher dispatcher,
+            Consumer<Session> welcome,
+            List<Args> commands) {
         LocalClient client = new LocalClient(dispatcher);
-        Session session = new Session(server.clients.nextId(), client, server.tick());
-        session.name = "console";
+        Session session = new Session(registry.nextId(), client, clock.tick());
+        session.options.name = "console";
         client.session = session;
         welcome.accept(session);
-        server.clients.add(session);
+        registry.add(session);
         for (Args args : commands) {
             session.replies().clear();
             if (!dispatcher.dispatch(session, args, null, 0, 0)) {

@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.thread.Doorbell;
 import dev.vedette.store.thread.Mailbox;
 import io.netty.channel.Channel;
@@ -27,7 +28,7 @@ final class LoopLink {
 
     private record Lent(ClientConnection connection, DirectPath home, RelayPath relay) {}
 
-    private final ServerState server;
+    private final Keyspace keyspace;
     private final EventLoop storeLoop;
     private final IoLoop loop;
     private final Doorbell bell;
@@ -47,12 +48,18 @@ final class LoopLink {
      * @param storeBell triggers a call to {@link #readReports}
      * @param publishSoon schedules {@link #mark} and {@link #publish} for the end of the event-loop iteration
      */
-    LoopLink(ServerState server, EventLoop storeLoop, Doorbell storeBell, EventLoop ioLoop, Runnable publishSoon) {
+    LoopLink(
+            Keyspace keyspace,
+            CommandTable commands,
+            EventLoop storeLoop,
+            Doorbell storeBell,
+            EventLoop ioLoop,
+            Runnable publishSoon) {
         Mailbox.Ends out = Mailbox.open();
         Mailbox.Ends in = Mailbox.open();
-        this.server = server;
+        this.keyspace = keyspace;
         this.storeLoop = storeLoop;
-        this.loop = new IoLoop(ioLoop, out.reader(), in.writer(), storeBell, server.commands);
+        this.loop = new IoLoop(ioLoop, out.reader(), in.writer(), storeBell, commands);
         this.bell = new Doorbell(ioLoop, out.reader()::hasMail, loop::readOrders);
         this.orders = out.writer();
         this.reports = in.reader();
@@ -216,7 +223,7 @@ final class LoopLink {
             for (int i = 0; i < prefetchedReads; i++) {
                 hashes[i] = ParsedRead.firstHash(reports.array(), readsAhead[i]);
             }
-            server.keyspace.database(first.session().database).prefetch(hashes, prefetchedReads, null);
+            keyspace.database(first.session().database).prefetch(hashes, prefetchedReads, null);
         }
         prefetchedReads--;
     }

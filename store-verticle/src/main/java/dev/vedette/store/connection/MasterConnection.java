@@ -1,12 +1,15 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.ServerStats;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;
@@ -19,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MasterConnection extends CommandFeed implements Roles.MasterFeed {
 
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ClientRegistry registry;
+    private final ServerStats stats;
     private final ReplicationOutbox outbox;
     private final Runnable exit;
     private @Nullable Session session;
@@ -27,8 +34,19 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     private boolean ignoring;
 
     /** @param exit terminates the server, for {@code propagation-error-behavior panic} */
-    public MasterConnection(ServerState server, Dispatcher dispatcher, ReplicationOutbox outbox, Runnable exit) {
-        super(server, dispatcher, false);
+    public MasterConnection(
+            Instance instance,
+            Dataset dataset,
+            ClientRegistry registry,
+            ServerStats stats,
+            Dispatcher dispatcher,
+            ReplicationOutbox outbox,
+            Runnable exit) {
+        super(dataset.keyspace, dispatcher, false);
+        this.instance = instance;
+        this.dataset = dataset;
+        this.registry = registry;
+        this.stats = stats;
         this.outbox = outbox;
         this.exit = exit;
     }
@@ -44,7 +62,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     }
 
     private Session newSession() {
-        Session fresh = new Session(server().clients.nextId(), this, server().nowMillis());
+        Session fresh = new Session(registry.nextId(), this, instance.clock.nowMillis());
         fresh.kind = Session.Kind.MASTER;
         fresh.authenticated = true;
         return fresh;
@@ -56,40 +74,39 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
             return;
         }
         add(bytes);
-        server().tick();
-        session().lastInteractionMillis = server().nowMillis();
+        instance.clock.tick();
+        session().lastInteractionMillis = instance.clock.nowMillis();
         resume();
     }
 
     @Override
     public void resume() {
         if (run()) {
-            server().replication.readOffset = server().changes.offset() + waitingBytes();
+            dataset.replication.readOffset = dataset.changes.offset() + waitingBytes();
         }
         outbox.acknowledgeIfWanted();
     }
 
     @Override
     void ran(byte[] bytes, int from, int to) {
-        server().changes.append(bytes, from, to - from);
+        dataset.changes.append(bytes, from, to - from);
     }
 
     @Override
     boolean takesOver(byte[] bytes, int count) {
-        return server().changes.takeOver(bytes, count);
+        return dataset.changes.takeOver(bytes, count);
     }
 
     @Override
     boolean tolerates(FailedCommand failure) {
-        server().stats.unexpectedErrorReplies++;
+        stats.unexpectedErrorReplies++;
         String name = failure.isUnknown() ? "<unknown>" : failure.name().toLowerCase(Locale.ROOT);
         log("== CRITICAL == This replica is sending an error to its master: '" + Errors.withoutCode(failure.error())
                 + "' after processing the command '" + name + "'");
         // Local writes make the data differ from the master's on purpose, so a full sync would only destroy them.
-        boolean tolerated = failure.isUnderstood()
-                && (failure.isScript() || server().changes.hasLocalWrites());
+        boolean tolerated = failure.isUnderstood() && (failure.isScript() || dataset.changes.hasLocalWrites());
         if (tolerated) {
-            server().changes.annotate(FailedCommand.EXPECTED);
+            dataset.changes.annotate(FailedCommand.EXPECTED);
         }
         return tolerated;
     }
@@ -98,20 +115,20 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     void rejected(FailedCommand failure) {
         reset();
         ignoring = true;
-        if (server().settings.replicaReadOnly
-                && !server().config.getString("propagation-error-behavior").equals("ignore")) {
+        if (instance.settings.replicaReadOnly
+                && !instance.config.getString("propagation-error-behavior").equals("ignore")) {
             log("Exiting, because propagation-error-behavior is set to panic.");
             exit.run();
             return;
         }
         log("This replica could not apply its master's stream at offset "
-                + server().changes.offset()
+                + dataset.changes.offset()
                 + ". It stops acknowledging and cannot be promoted until a full sync succeeds.");
         outbox.rejectMasterStream(failure.name());
     }
 
     private void log(String warning) {
-        server().log.log(Level.WARNING, warning);
+        instance.log.log(Level.WARNING, warning);
     }
 
     @Override
@@ -125,7 +142,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     @Override
     public void reset() {
         forget();
-        server().replication.readOffset = server().changes.offset();
+        dataset.replication.readOffset = dataset.changes.offset();
     }
 
     /** Discards unapplied input, and returns the replication ID and offset reached. */
@@ -147,7 +164,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
             Session fresh = newSession();
             fresh.database = database;
             session = fresh;
-            server().clients.add(fresh);
+            registry.add(fresh);
         } else {
             dispatcher().forget(session());
         }
@@ -172,15 +189,15 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
 
     @Override
     public String remoteAddress() {
-        NetSocket socket = server().replication.masterSocket;
+        NetSocket socket = dataset.replication.masterSocket;
         return socket == null
-                ? server().replication.masterHost() + ":" + server().replication.masterPort()
+                ? dataset.replication.masterHost() + ":" + dataset.replication.masterPort()
                 : Clients.text(socket.remoteAddress());
     }
 
     @Override
     public String localAddress() {
-        NetSocket socket = server().replication.masterSocket;
+        NetSocket socket = dataset.replication.masterSocket;
         return socket == null ? "" : Clients.text(socket.localAddress());
     }
 }

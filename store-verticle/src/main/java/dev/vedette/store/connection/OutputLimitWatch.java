@@ -1,9 +1,10 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.OutputLimit;
 import dev.vedette.store.config.OutputLimits;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.ServerStats;
 import java.lang.System.Logger.Level;
 
 /** Checks one client's unsent output against {@code client-output-buffer-limit}. Thread: the store's event loop. */
@@ -12,11 +13,13 @@ final class OutputLimitWatch {
     /** Keeps a client without credentials from filling the memory with error replies that it never reads. */
     private static final OutputLimit UNAUTHENTICATED = new OutputLimit(64 * 1024, 0, 0);
 
-    private final ServerState server;
+    private final Instance instance;
+    private final ServerStats stats;
     private long overSoftLimitSinceMillis;
 
-    OutputLimitWatch(ServerState server) {
-        this.server = server;
+    OutputLimitWatch(Instance instance, ServerStats stats) {
+        this.instance = instance;
+        this.stats = stats;
     }
 
     /**
@@ -36,7 +39,7 @@ final class OutputLimitWatch {
         OutputLimit limit = limitOf(client);
         boolean over = reaches(limit.hardBytes(), pending);
         if (reaches(limit.softBytes(), pending)) {
-            long now = server.nowMillis();
+            long now = instance.clock.nowMillis();
             if (overSoftLimitSinceMillis == 0) {
                 overSoftLimitSinceMillis = now;
             }
@@ -52,18 +55,18 @@ final class OutputLimitWatch {
 
     /** Logs and counts a disconnection for exceeding the output limit. */
     void report(Session client) {
-        server.log.log(
+        instance.log.log(
                 Level.WARNING,
                 "Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
                         + " scheduled to be closed ASAP for overcoming of output buffer limits.");
-        server.stats.outputLimitDisconnections++;
+        stats.outputLimitDisconnections++;
     }
 
     private OutputLimit limitOf(Session client) {
         if (!client.authenticated && client.account != null && client.account.requiresLogin()) {
             return UNAUTHENTICATED;
         }
-        OutputLimits limits = server.settings.outputLimits;
-        return client.subscriptions() > 0 ? limits.pubsub() : limits.normal();
+        OutputLimits limits = instance.settings.outputLimits;
+        return client.isSubscribed() ? limits.pubsub() : limits.normal();
     }
 }

@@ -6,10 +6,12 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.file.FileErrors;
 import dev.vedette.store.appendonly.StoredFiles;
 import dev.vedette.store.appendonly.StoredPosition;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.connection.FileFeed;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.TailRecovery;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
@@ -47,7 +49,9 @@ public final class AppendOnlyLoad {
     private static final int RECENT_BYTES_MAX = 16 << 20;
     private static final byte[] NONE = {};
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final CommandTable commands;
     private final Dispatcher dispatcher;
     private final DumpLoader loader;
     private final SnapshotEnvironment environment;
@@ -66,12 +70,16 @@ public final class AppendOnlyLoad {
 
     /** @param done receives the outcome on the event loop */
     public AppendOnlyLoad(
-            ServerState server,
+            Instance instance,
+            Dataset dataset,
+            CommandTable commands,
             Dispatcher dispatcher,
             DumpLoader loader,
             SnapshotEnvironment environment,
             Consumer<Outcome> done) {
-        this.server = server;
+        this.instance = instance;
+        this.dataset = dataset;
+        this.commands = commands;
         this.dispatcher = dispatcher;
         this.loader = loader;
         this.environment = environment;
@@ -79,20 +87,20 @@ public final class AppendOnlyLoad {
     }
 
     private void log(System.Logger.Level level, String text) {
-        server.log.log(level, text);
+        instance.log.log(level, text);
     }
 
     /** Starts the load at server start-up. With {@code aof-recover-tail}, a master also queries its former replicas. */
     public void startWithRecovery(OtherServers replicas) {
-        toReplicas = server.config.master() == null && server.config.getBool("aof-recover-tail") ? replicas : null;
+        toReplicas = instance.config.master() == null && instance.config.getBool("aof-recover-tail") ? replicas : null;
         start();
     }
 
     void start() {
         loader.announce();
-        Path directory = server.config.getPath("appenddirname");
-        Path old = server.config.getPath("appendfilename");
-        String name = server.config.getString("appendfilename");
+        Path directory = instance.config.getPath("appenddirname");
+        Path old = instance.config.getPath("appendfilename");
+        String name = instance.config.getString("appendfilename");
         environment.workers().execute(() -> {
             try {
                 StoredFiles found = StoredFiles.in(directory, name, old, environment.log());
@@ -111,9 +119,9 @@ public final class AppendOnlyLoad {
             end(new Outcome.Nothing());
             return;
         }
-        server.deleteAllKeys();
-        server.persistence.setFunctionLibraries(List.of());
-        server.changes.mute(true);
+        dataset.deleteAllKeys();
+        dataset.persistence.setFunctionLibraries(List.of());
+        dataset.changes.mute(true);
         loadNextPart();
     }
 
@@ -122,8 +130,8 @@ public final class AppendOnlyLoad {
     }
 
     private void end(Outcome outcome) {
-        server.changes.mute(false);
-        server.persistence.loading = false;
+        dataset.changes.mute(false);
+        dataset.persistence.loading = false;
         done.accept(outcome);
     }
 
@@ -174,7 +182,7 @@ public final class AppendOnlyLoad {
                 end(new Outcome.Failed(text));
                 return;
             }
-            loader.adopt(dump, server.keyspace);
+            loader.adopt(dump, dataset.keyspace);
             staleKeysInBase = !dump.isAofBase() && dump.hasExpiredKeys();
             if (dump.bytes() < part.bytes()) {
                 log(INFO, "Reading the remaining AOF tail...");
@@ -192,17 +200,26 @@ public final class AppendOnlyLoad {
     }
 
     private void replay(StoredFiles.Part part, long from, int firstDatabase, long bytesBefore, Runnable then) {
-        FileFeed feed = new FileFeed(server, dispatcher, part.name(), from, staleKeysInBase);
+        FileFeed feed = new FileFeed(instance, dataset.keyspace, dispatcher, part.name(), from, staleKeysInBase);
         feed.select(firstDatabase);
-        new FileReplay(server, dispatcher, environment, files(), part, feed, bytesBefore, failure -> {
-                    if (failure != null) {
-                        end(new Outcome.Failed(failure));
-                        return;
-                    }
-                    database = feed.database();
-                    skippedCommands |= feed.hasSkippedCommands();
-                    then.run();
-                })
+        new FileReplay(
+                        instance,
+                        dataset.persistence,
+                        dispatcher,
+                        environment,
+                        files(),
+                        part,
+                        feed,
+                        bytesBefore,
+                        failure -> {
+                            if (failure != null) {
+                                end(new Outcome.Failed(failure));
+                                return;
+                            }
+                            database = feed.database();
+                            skippedCommands |= feed.hasSkippedCommands();
+                            then.run();
+                        })
                 .start();
     }
 
@@ -214,7 +231,7 @@ public final class AppendOnlyLoad {
         if (toReplicas == null || position == null || request == null) {
             loaded();
         } else {
-            new TailRecovery(server, toReplicas, request, tail -> appendTail(position, tail)).start();
+            new TailRecovery(instance, commands, toReplicas, request, tail -> appendTail(position, tail)).start();
         }
     }
 
@@ -255,7 +272,7 @@ public final class AppendOnlyLoad {
             readRecent(point, recent -> end(new Outcome.Loaded(files(), point, recent, database)));
             return;
         }
-        if (files().claimsPosition() && !server.appendOnly.reloading) {
+        if (files().claimsPosition() && !dataset.appendOnly.reloading) {
             log(
                     WARNING,
                     "The AOF does not match its stored replication position: it was edited, or cut short by a power"
@@ -267,7 +284,7 @@ public final class AppendOnlyLoad {
     private void readRecent(StoredPosition.Point point, Consumer<byte[]> then) {
         Path last = files().parts().getLast().file();
         long end = files().lastBytes();
-        long wanted = Math.min(RECENT_BYTES_MAX, server.config.getLong("repl-backlog-size")) + tailBytes;
+        long wanted = Math.min(RECENT_BYTES_MAX, instance.config.getLong("repl-backlog-size")) + tailBytes;
         byte[] recent = new byte[(int) Math.min(point.verbatimBytes(), wanted)];
         environment.workers().execute(() -> {
             try (RandomAccessFile file = new RandomAccessFile(last.toFile(), "r")) {

@@ -3,9 +3,11 @@ package dev.vedette.store.load;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.PendingReply;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
 import java.lang.System.Logger.Level;
@@ -16,19 +18,25 @@ import java.lang.System.Logger.Level;
  */
 public final class AppendOnlyReload {
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final CommandTable commands;
     private final Dispatcher dispatcher;
     private final DumpLoader loader;
     private final AppendOnlyFile appendOnly;
     private final SnapshotEnvironment environment;
 
     public AppendOnlyReload(
-            ServerState server,
+            Instance instance,
+            Dataset dataset,
+            CommandTable commands,
             Dispatcher dispatcher,
             DumpLoader loader,
             AppendOnlyFile appendOnly,
             SnapshotEnvironment environment) {
-        this.server = server;
+        this.instance = instance;
+        this.dataset = dataset;
+        this.commands = commands;
         this.dispatcher = dispatcher;
         this.loader = loader;
         this.appendOnly = appendOnly;
@@ -36,23 +44,25 @@ public final class AppendOnlyReload {
     }
 
     public void run(Call call) {
-        LinkState link = server.replication.link;
-        boolean linked = server.replication.isReplica() && link != LinkState.CONNECT && link != LinkState.CONNECTING;
+        LinkState link = dataset.replication.link;
+        boolean linked = dataset.replication.isReplica() && link != LinkState.CONNECT && link != LinkState.CONNECTING;
         if (!call.mayBlock() || linked) {
             call.fail("ERR DEBUG LOADAOF is not possible within a transaction or while connected to a master");
             return;
         }
         PendingReply reply = new PendingReply(call);
-        server.appendOnly.reloading = true;
-        appendOnly.flush(() -> new AppendOnlyLoad(server, dispatcher, loader, environment, outcome -> {
-                    boolean loaded = !(outcome instanceof AppendOnlyLoad.Outcome.Failed);
-                    server.appendOnly.reloading = false;
-                    server.persistence.dirty = 0;
-                    if (loaded) {
-                        server.log.log(Level.WARNING, "Append Only File loaded by DEBUG LOADAOF");
-                    }
-                    reply.complete(loaded ? null : "ERR Error trying to load the AOF files, check server logs.");
-                })
+        dataset.appendOnly.reloading = true;
+        appendOnly.flush(() -> new AppendOnlyLoad(
+                        instance, dataset, commands, dispatcher, loader, environment, outcome -> {
+                            boolean loaded = !(outcome instanceof AppendOnlyLoad.Outcome.Failed);
+                            dataset.appendOnly.reloading = false;
+                            dataset.persistence.dirty = 0;
+                            if (loaded) {
+                                instance.log.log(Level.WARNING, "Append Only File loaded by DEBUG LOADAOF");
+                            }
+                            reply.complete(
+                                    loaded ? null : "ERR Error trying to load the AOF files, check server logs.");
+                        })
                 .start());
     }
 }

@@ -5,8 +5,9 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.file.FileErrors;
 import dev.vedette.store.appendonly.StoredFiles;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.connection.FileFeed;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,7 +31,8 @@ final class FileReplay {
     /** A longer damaged tail cannot come from one torn write. */
     private static final long TAIL_BYTES_MAX = 1 << 30;
 
-    private final ServerState server;
+    private final Instance instance;
+    private final PersistenceState persistence;
     private final Dispatcher dispatcher;
     private final SnapshotEnvironment environment;
     private final StoredFiles files;
@@ -53,7 +55,8 @@ final class FileReplay {
      * @param done receives null on success, or the failure, which has been logged
      */
     FileReplay(
-            ServerState server,
+            Instance instance,
+            PersistenceState persistence,
             Dispatcher dispatcher,
             SnapshotEnvironment environment,
             StoredFiles files,
@@ -61,7 +64,8 @@ final class FileReplay {
             FileFeed feed,
             long loadedBytes,
             Consumer<@Nullable String> done) {
-        this.server = server;
+        this.instance = instance;
+        this.persistence = persistence;
         this.dispatcher = dispatcher;
         this.environment = environment;
         this.files = files;
@@ -128,7 +132,7 @@ final class FileReplay {
         } finally {
             running = false;
         }
-        server.persistence.loadReadBytes = loadedBytes + feed.position();
+        persistence.loadReadBytes = loadedBytes + feed.position();
         check(block.length == 0);
         runLeft();
     }
@@ -168,7 +172,7 @@ final class FileReplay {
             }
             torn = FileFeed.isTorn(tail.array());
         } catch (IOException unreadable) {
-            server.log.log(
+            instance.log.log(
                     WARNING,
                     "Unrecoverable error reading the append only file " + part.name() + ": "
                             + FileErrors.describe(unreadable));
@@ -199,7 +203,7 @@ final class FileReplay {
         if (!over) {
             over = true;
             blocks.clear();
-            server.log.log(WARNING, text);
+            instance.log.log(WARNING, text);
             done.accept(text);
         }
     }
@@ -210,7 +214,7 @@ final class FileReplay {
             return;
         }
         if (feed.isInTransaction()) {
-            server.log.log(WARNING, "Revert incomplete MULTI/EXEC transaction in AOF file " + part.name());
+            instance.log.log(WARNING, "Revert incomplete MULTI/EXEC transaction in AOF file " + part.name());
             feed.discard();
         }
         cutShort();
@@ -219,7 +223,7 @@ final class FileReplay {
     private void cutShort() {
         if (!isLast) {
             done.accept(failure("Fatal error: the truncated file is not the last file"));
-        } else if (!server.config.getBool("aof-load-truncated")) {
+        } else if (!instance.config.getBool("aof-load-truncated")) {
             done.accept(failure("Unexpected end of file reading the append only file " + part.name() + " at offset "
                     + feed.position() + ". Set aof-load-truncated to yes, or repair the file. " + repairAdvice()));
         } else {
@@ -228,19 +232,19 @@ final class FileReplay {
     }
 
     private String failure(String text) {
-        server.log.log(WARNING, text);
+        instance.log.log(WARNING, text);
         return text;
     }
 
     /** Truncates the incomplete command or transaction at the end of the file. */
     private void cut(long length) {
-        server.log.log(WARNING, "!!! Warning: short read while loading the AOF file " + part.name() + "!!!");
-        server.log.log(WARNING, "!!! Truncating the AOF " + part.name() + " at offset " + length + " !!!");
+        instance.log.log(WARNING, "!!! Warning: short read while loading the AOF file " + part.name() + "!!!");
+        instance.log.log(WARNING, "!!! Truncating the AOF " + part.name() + " at offset " + length + " !!!");
         environment.workers().execute(() -> {
             try {
                 files.truncateLast(length);
                 environment.loop().execute(() -> {
-                    server.log.log(
+                    instance.log.log(
                             WARNING, "AOF " + part.name() + " loaded anyway because aof-load-truncated is enabled");
                     done.accept(null);
                 });

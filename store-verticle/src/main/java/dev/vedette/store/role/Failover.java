@@ -2,9 +2,10 @@ package dev.vedette.store.role;
 
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
-import dev.vedette.store.command.Pauses;
-import dev.vedette.store.command.ServerState;
-import dev.vedette.store.command.Timers;
+import dev.vedette.store.client.Pauses;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.instance.Timers;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,9 @@ public final class Failover {
     /** How often to request acknowledgements while waiting for a replica to catch up. */
     private static final long ASK_EVERY_MILLIS = 100;
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final Pauses pauses;
     private final Roles roles;
     private State state = State.NONE;
     private @Nullable String targetHost;
@@ -45,8 +48,10 @@ public final class Failover {
     private Timers.@Nullable Timer deadline;
     private Timers.@Nullable Timer asking;
 
-    public Failover(ServerState server, Roles roles) {
-        this.server = server;
+    public Failover(Instance instance, Dataset dataset, Pauses pauses, Roles roles) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.pauses = pauses;
         this.roles = roles;
     }
 
@@ -56,7 +61,7 @@ public final class Failover {
 
     private void enter(State next) {
         state = next;
-        server.replication.failoverState = next.word;
+        dataset.replication.failoverState = next.word;
     }
 
     /**
@@ -70,11 +75,11 @@ public final class Failover {
         targetHost = host;
         targetPort = port;
         force = forced;
-        server.log.log(Level.INFO, "FAILOVER requested to " + target() + ".");
+        instance.log.log(Level.INFO, "FAILOVER requested to " + target() + ".");
         enter(State.WAIT_FOR_SYNC);
-        server.pauses.begin(Pauses.Purpose.FAILOVER, Long.MAX_VALUE, false);
+        pauses.begin(Pauses.Purpose.FAILOVER, Long.MAX_VALUE, false);
         if (timeoutMillis > 0) {
-            deadline = server.clock.after(timeoutMillis, this::timedOut);
+            deadline = instance.clock.after(timeoutMillis, this::timedOut);
         }
         ask();
     }
@@ -84,8 +89,8 @@ public final class Failover {
             replicaMoved();
         }
         if (state == State.WAIT_FOR_SYNC) {
-            server.ackRequests.ask();
-            asking = server.clock.after(ASK_EVERY_MILLIS, this::ask);
+            dataset.ackRequests.ask();
+            asking = instance.clock.after(ASK_EVERY_MILLIS, this::ask);
         }
     }
 
@@ -95,7 +100,7 @@ public final class Failover {
             return;
         }
         if (state == State.WAIT_FOR_SYNC && force && targetHost != null) {
-            server.log.log(Level.INFO, "FAILOVER to " + target() + " time out exceeded, failing over.");
+            instance.log.log(Level.INFO, "FAILOVER to " + target() + " time out exceeded, failing over.");
             proceed(targetHost, targetPort);
         } else if (state == State.WAIT_FOR_SYNC) {
             abort("Replica never caught up before timeout");
@@ -107,11 +112,11 @@ public final class Failover {
         if (state != State.WAIT_FOR_SYNC) {
             return;
         }
-        long wanted = server.changes.offset();
-        for (ReplicaProgress replica : server.replication.replicas().values()) {
+        long wanted = dataset.changes.offset();
+        for (ReplicaProgress replica : dataset.replication.replicas().values()) {
             boolean isTarget = targetHost == null || isAt(replica, targetHost, targetPort);
             if (isTarget && replica.status() == ReplicaStatus.ONLINE && replica.ackOffset() == wanted) {
-                server.log.log(
+                instance.log.log(
                         Level.INFO,
                         "Failover target " + replica.host() + ":" + replica.port() + " is synced, failing over.");
                 proceed(replica.host(), replica.port());
@@ -145,7 +150,7 @@ public final class Failover {
 
     /** Aborts the failover. This server stays, or becomes again, the master. */
     public void abort(String reason) {
-        server.log.log(Level.INFO, "FAILOVER to " + target() + " aborted: " + reason);
+        instance.log.log(Level.INFO, "FAILOVER to " + target() + " aborted: " + reason);
         boolean followsAlready = state == State.IN_PROGRESS;
         end();
         if (followsAlready) {
@@ -157,7 +162,7 @@ public final class Failover {
         cancelTimers();
         targetHost = null;
         enter(State.NONE);
-        server.pauses.end(Pauses.Purpose.FAILOVER);
+        pauses.end(Pauses.Purpose.FAILOVER);
     }
 
     private String target() {

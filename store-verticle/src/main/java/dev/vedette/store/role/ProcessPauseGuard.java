@@ -1,8 +1,8 @@
 package dev.vedette.store.role;
 
 import dev.vedette.store.change.ReplicationState;
-import dev.vedette.store.command.Clock;
-import dev.vedette.store.command.Pauses;
+import dev.vedette.store.client.Pauses;
+import dev.vedette.store.instance.Clock;
 import java.lang.System.Logger.Level;
 
 /**

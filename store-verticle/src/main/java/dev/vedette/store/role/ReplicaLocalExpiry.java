@@ -10,7 +10,7 @@ import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;
-import dev.vedette.store.session.Session.WatchedKey;
+import dev.vedette.store.session.WatchedKey;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;

@@ -3,12 +3,14 @@ package dev.vedette.store.role;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.change.ReplicationState;
+import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.ServerStats;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicationReports {
 
-    private final ServerState server;
+    private final System.Logger log;
+    private final Dataset dataset;
+    private final ClientRegistry registry;
+    private final ServerStats stats;
     private final Dispatcher dispatcher;
     private final ReplicationOutbox outbox;
     private final Roles roles;
@@ -31,13 +36,19 @@ public final class ReplicationReports {
     private long toldSaved = -1;
 
     public ReplicationReports(
-            ServerState server,
+            System.Logger log,
+            Dataset dataset,
+            ClientRegistry registry,
+            ServerStats stats,
             Dispatcher dispatcher,
             ReplicationOutbox outbox,
             Roles roles,
             Failover failover,
             ProcessPauseGuard pauseGuard) {
-        this.server = server;
+        this.log = log;
+        this.dataset = dataset;
+        this.registry = registry;
+        this.stats = stats;
         this.dispatcher = dispatcher;
         this.outbox = outbox;
         this.roles = roles;
@@ -47,13 +58,13 @@ public final class ReplicationReports {
 
     /** Handles a report. Requests and snapshot messages are not accepted here. */
     public void take(ToStore report) {
-        ReplicationState state = server.replication;
+        ReplicationState state = dataset.replication;
         switch (report) {
             case ToStore.MasterLink link -> roles.masterLink(link);
             case ToStore.ReplicaProgress progress -> progressed(progress);
             case ToStore.ReplicaGone gone -> {
                 state.replicas().remove(gone.clientId());
-                Session session = server.clients.get(gone.clientId());
+                Session session = registry.get(gone.clientId());
                 if (session != null) {
                     dispatcher.forget(session);
                 }
@@ -63,8 +74,8 @@ public final class ReplicationReports {
             case ToStore.BacklogState backlog -> state.backlog = backlog;
             case ToStore.SyncCounts counts -> state.counted(counts);
             case ToStore.Traffic traffic -> {
-                server.stats.netReplicationInputBytes += traffic.receivedBytes();
-                server.stats.netReplicationOutputBytes += traffic.sentBytes();
+                stats.netReplicationInputBytes += traffic.receivedBytes();
+                stats.netReplicationOutputBytes += traffic.sentBytes();
             }
             case ToStore.FailoverAnswered answer -> {
                 if (answer.term() == state.term()) {
@@ -74,13 +85,13 @@ public final class ReplicationReports {
             case ToStore.AppendToStream append -> {
                 if (!state.isReplica() && !pauseGuard.holds()) {
                     byte[] bytes = append.bytes().getBytes();
-                    server.changes.append(bytes, 0, bytes.length);
+                    dataset.changes.append(bytes, 0, bytes.length);
                 }
             }
             case ToStore.CloseStream close -> roles.closeStream();
             case ToStore.AdoptReplid adopt -> {
                 if (adopt.term() == state.term()) {
-                    state.shift(server.changes.offset(), adopt.replid());
+                    state.shift(dataset.changes.offset(), adopt.replid());
                     outbox.sendIdentity(true, true);
                 }
             }
@@ -105,8 +116,8 @@ public final class ReplicationReports {
     }
 
     private void progressed(ToStore.ReplicaProgress progress) {
-        boolean isNew = server.replication.replicas().put(progress.clientId(), progress) == null;
-        Session session = server.clients.get(progress.clientId());
+        boolean isNew = dataset.replication.replicas().put(progress.clientId(), progress) == null;
+        Session session = registry.get(progress.clientId());
         if (session != null) {
             // Update CLIENT LIST by hand, because the store no longer reads a replica's socket.
             session.lastInteractionMillis = Math.max(session.lastInteractionMillis, progress.ackMillis());
@@ -123,11 +134,11 @@ public final class ReplicationReports {
 
     /** Called when the AOF has fsynced more of the stream, or has been turned off. */
     public void saved() {
-        if (server.appendOnly.waitingClients > 0) {
+        if (dataset.appendOnly.waitingClients > 0) {
             answerWaits();
         }
-        long upTo = server.appendOnly.progress.syncedOffset();
-        if (server.replication.isReplica() && upTo != toldSaved) {
+        long upTo = dataset.appendOnly.progress.syncedOffset();
+        if (dataset.replication.isReplica() && upTo != toldSaved) {
             toldSaved = upTo;
             outbox.tell(new ToReplication.SavedUpTo(upTo));
         }
@@ -136,7 +147,7 @@ public final class ReplicationReports {
     /** Replies to the WAIT and WAITAOF clients whose condition is met. */
     private void answerWaits() {
         List<Session> done = null;
-        for (Session session : server.clients.all()) {
+        for (Session session : registry.all()) {
             if (isOver(session.waiting)) {
                 done = done == null ? new ArrayList<>() : done;
                 done.add(session);
@@ -158,24 +169,24 @@ public final class ReplicationReports {
     private void answerWait(Session session) {
         Session.Wait wait = session.waiting;
         if (wait instanceof AofWait saved && saved.isUnreachable()) {
-            dispatcher.endWait(session, AofWait.NO_FILE);
+            dispatcher.blocked().endWait(session, AofWait.NO_FILE);
         } else if (wait != null) {
             wait.timedOut(session); // success and timeout have the same reply
-            dispatcher.endWait(session);
+            dispatcher.blocked().endWait(session);
         }
     }
 
     private void answerTail(ToStore.Tail tail) {
-        Session session = server.clients.get(tail.clientId());
+        Session session = registry.get(tail.clientId());
         if (session == null || !(session.waiting instanceof TailWait)) {
             return;
         }
         Buffer bytes = tail.bytes();
         if (bytes == null) {
-            dispatcher.endWait(session, "ERR the backlog does not contain that replication ID and offset");
+            dispatcher.blocked().endWait(session, "ERR the backlog does not contain that replication ID and offset");
         } else {
             session.replies().bulk(bytes.getBytes());
-            dispatcher.endWait(session);
+            dispatcher.blocked().endWait(session);
         }
     }
 
@@ -184,7 +195,7 @@ public final class ReplicationReports {
      * is disconnected.
      */
     private void replicaSaid(ToStore.ReplicaSaid said) {
-        Session session = server.clients.get(said.clientId());
+        Session session = registry.get(said.clientId());
         if (session == null || session.closing) {
             return;
         }
@@ -199,12 +210,12 @@ public final class ReplicationReports {
             return;
         }
         String name = session.lastCommand.equals("NULL") ? "<unknown>" : session.lastCommand;
-        server.log.log(
+        log.log(
                 Level.WARNING,
                 "Replica generated a reply to command '" + name + "', disconnecting it: id=" + session.id() + " addr="
                         + session.connection().remoteAddress());
         if (replies.errors() != errors) {
-            server.log.log(
+            log.log(
                     Level.WARNING,
                     "== CRITICAL == This master is sending an error to its replica: '"
                             + Errors.withoutCode(replies.lastError()) + "' after processing the command '" + name

@@ -5,9 +5,11 @@ import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.change.ReplicationState;
+import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.MasterAddress;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Session;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;
@@ -38,7 +40,9 @@ public final class Roles {
 
     private static final byte[] SENTINELS = "__sentinel__:hello".getBytes(StandardCharsets.US_ASCII);
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ClientState clients;
     private final Dispatcher dispatcher;
     private final ReplicationOutbox outbox;
     private final ReplicaLocalExpiry localExpiry;
@@ -54,14 +58,18 @@ public final class Roles {
      * @param onRole called on each role change, with true for replica
      */
     public Roles(
-            ServerState server,
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
             Dispatcher dispatcher,
             ReplicationOutbox outbox,
             ReplicaLocalExpiry localExpiry,
             ProcessPauseGuard pauseGuard,
             MasterFeed feed,
             Consumer<Boolean> onRole) {
-        this.server = server;
+        this.instance = instance;
+        this.dataset = dataset;
+        this.clients = clients;
         this.dispatcher = dispatcher;
         this.outbox = outbox;
         this.localExpiry = localExpiry;
@@ -71,7 +79,7 @@ public final class Roles {
     }
 
     private ReplicationState replication() {
-        return server.replication;
+        return dataset.replication;
     }
 
     // ------------------------------------------------------------------ the role
@@ -83,27 +91,27 @@ public final class Roles {
      * @param recent the stream bytes just before {@code offset}, which seed the backlog for lagging replicas
      */
     public void restore(String replid, long offset, boolean localWrites, byte[] recent) {
-        server.changes.setLocalWrites(localWrites && server.config.master() != null);
-        if (server.config.master() == null && localWrites) {
+        dataset.changes.setLocalWrites(localWrites && instance.config.master() != null);
+        if (instance.config.master() == null && localWrites) {
             replication().renew();
-        } else if (server.config.master() == null) {
+        } else if (instance.config.master() == null) {
             // Replicas up to this offset can resume. A new ID keeps replicas that are further ahead from doing so.
             replication().restore(ReplicationState.newReplid(), replid, offset + 1);
         } else {
             replication().restore(replid, StreamIdentity.NO_REPLID, -1);
         }
-        server.changes.open(offset - recent.length);
+        dataset.changes.open(offset - recent.length);
         replication().streamKept = true;
         outbox.sendIdentity(false, false);
-        server.changes.append(recent, 0, recent.length);
-        server.changes.forgetSelected();
+        dataset.changes.append(recent, 0, recent.length);
+        dataset.changes.forgetSelected();
         outbox.sendChanges();
     }
 
     /** Publishes the replication position of the loaded data, and connects to the configured master, if any. */
     public void begin() {
         outbox.sendIdentity(replication().streamKept, false);
-        MasterAddress master = server.config.master();
+        MasterAddress master = instance.config.master();
         if (master != null) {
             turnTo(master.host(), master.port());
             onRole.accept(true);
@@ -118,7 +126,7 @@ public final class Roles {
         turnTo(host, port);
         if (wasMaster) {
             onRole.accept(true);
-            server.log.log(
+            instance.log.log(
                     Level.INFO,
                     "Before turning into a replica, using my own master parameters to synthesize a cached master: I may"
                             + " be able to synchronize with the new master with just a partial transfer.");
@@ -134,7 +142,7 @@ public final class Roles {
      */
     private void revertToPreviousReplid() {
         ReplicationState state = replication();
-        if (state.secondOffset() == server.changes.offset() + 1
+        if (state.secondOffset() == dataset.changes.offset() + 1
                 && state.replicas().isEmpty()
                 && !state.replid2().equals(StreamIdentity.NO_REPLID)) {
             state.restore(state.replid2(), StreamIdentity.NO_REPLID, -1);
@@ -144,10 +152,10 @@ public final class Roles {
 
     private void turnTo(String host, int port) {
         replication().follow(host, port);
-        server.changes.setReplica(true);
+        dataset.changes.setReplica(true);
         pauseGuard.end();
-        server.ackRequests.forget();
-        server.config.setMaster(new MasterAddress(host, port));
+        dataset.ackRequests.forget();
+        instance.config.setMaster(new MasterAddress(host, port));
         cancelLoad.run();
         feed.reset();
         feed.linked(false);
@@ -159,8 +167,8 @@ public final class Roles {
         }
         outbox.sendPersistedChanges();
         replication().lead();
-        server.changes.setReplica(false);
-        server.config.setMaster(null);
+        dataset.changes.setReplica(false);
+        instance.config.setMaster(null);
         cancelLoad.run();
         feed.reset();
         feed.linked(false);
@@ -174,31 +182,31 @@ public final class Roles {
 
     /** Announces the role change on the hello channel. Our sentinels poll INFO at once; Redis's ignore the message. */
     private void notifySentinels(String role) {
-        server.pubSub.publish(SENTINELS, ("role:" + role).getBytes(StandardCharsets.US_ASCII));
+        clients.pubSub.publish(SENTINELS, ("role:" + role).getBytes(StandardCharsets.US_ASCII));
     }
 
     private void newHistory() {
         ReplicationState state = replication();
-        server.changes.forgetSelected();
-        if (server.changes.hasLocalWrites()) {
-            server.changes.setLocalWrites(false);
+        dataset.changes.forgetSelected();
+        if (dataset.changes.hasLocalWrites()) {
+            dataset.changes.setLocalWrites(false);
             state.renew();
-            server.log.log(
+            instance.log.log(
                     Level.WARNING,
                     "This server has local writes that its former master's other replicas lack, so they need a full sync."
                             + " New replication ID is " + state.replid());
             return;
         }
-        state.shift(server.changes.offset(), ReplicationState.newReplid());
-        server.log.log(
+        state.shift(dataset.changes.offset(), ReplicationState.newReplid());
+        instance.log.log(
                 Level.WARNING,
                 "Setting secondary replication ID to " + state.replid2() + ", valid up to offset: "
                         + state.secondOffset() + ". New replication ID is " + state.replid());
     }
 
     private void unblockAll(String error) {
-        for (Session session : new ArrayList<>(server.clients.all())) {
-            dispatcher.endWait(session, error);
+        for (Session session : new ArrayList<>(clients.registry.all())) {
+            dispatcher.blocked().endWait(session, error);
         }
     }
 
@@ -232,7 +240,7 @@ public final class Roles {
             state.isSettled = true;
             state.linkDownSinceMillis = 0;
         } else if (wasUp) {
-            state.linkDownSinceMillis = server.nowMillis();
+            state.linkDownSinceMillis = instance.clock.nowMillis();
         }
         if (wasUp != isUp) {
             feed.linked(isUp);
@@ -252,10 +260,10 @@ public final class Roles {
             if (freshReplid) {
                 replication().renew();
             }
-            if (server.appendOnly.enabled) {
+            if (dataset.appendOnly.enabled) {
                 outbox.sendChanges(); // earlier changes go only to the AOF
             } else {
-                server.changes.open(server.changes.offset());
+                dataset.changes.open(dataset.changes.offset());
             }
             replication().streamKept = true;
         }
@@ -275,8 +283,8 @@ public final class Roles {
         outbox.sendChanges();
         localExpiry.clear();
         replication().adopt(replid);
-        server.changes.setLocalWrites(localWrites);
-        server.changes.open(offset);
+        dataset.changes.setLocalWrites(localWrites);
+        dataset.changes.open(offset);
         replication().streamKept = true;
         outbox.sendIdentity(false, true);
         return outbox.identity();
@@ -285,8 +293,8 @@ public final class Roles {
     /** Ends the replication history, because the backlog was freed after {@code repl-backlog-ttl}. */
     void closeStream() {
         outbox.sendChanges();
-        if (!server.appendOnly.enabled) {
-            server.changes.close();
+        if (!dataset.appendOnly.enabled) {
+            dataset.changes.close();
         }
         replication().streamKept = false;
         replication().renew();

@@ -7,9 +7,10 @@ import dev.vedette.store.appendonly.ReplicaAddress;
 import dev.vedette.store.appendonly.StoredPosition;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Args;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.CommandDecoder;
@@ -35,7 +36,8 @@ public final class TailRecovery {
     /** Commands in a replication stream that are not writes. */
     private static final Set<String> FRAMING = Set.of("select", "multi", "exec", "ping", "replconf");
 
-    private final ServerState server;
+    private final Instance instance;
+    private final CommandTable commands;
     private final OtherServers connections;
     private final StoredPosition.TailRequest request;
     private final Consumer<byte[]> done;
@@ -44,8 +46,13 @@ public final class TailRecovery {
 
     /** @param done receives the longest reply, or an empty array if there was no valid one */
     public TailRecovery(
-            ServerState server, OtherServers connections, StoredPosition.TailRequest request, Consumer<byte[]> done) {
-        this.server = server;
+            Instance instance,
+            CommandTable commands,
+            OtherServers connections,
+            StoredPosition.TailRequest request,
+            Consumer<byte[]> done) {
+        this.instance = instance;
+        this.commands = commands;
         this.connections = connections;
         this.request = request;
         this.done = done;
@@ -57,7 +64,7 @@ public final class TailRecovery {
         for (ReplicaAddress replica : request.replicas()) {
             // Open with REPLCONF, because a replica that serves no stale data refuses PING.
             ask(replica, words("REPLCONF", "capa", "psync2"), reply -> {
-                List<byte[]> login = login(server.config);
+                List<byte[]> login = login(instance.config);
                 if (reply instanceof Reply.Error(String error) && isDenied(error) && !login.isEmpty()) {
                     ask(replica, login, second -> answered(replica, second));
                 } else {
@@ -105,13 +112,13 @@ public final class TailRecovery {
         if (reply instanceof Reply.Bulk(byte[] tail)
                 && tail.length >= request.overlapBytes()
                 && isStream(Arrays.copyOfRange(tail, request.overlapBytes(), tail.length))) {
-            server.log.log(
+            instance.log.log(
                     INFO,
                     "Replica " + replica + " has " + (tail.length - request.overlapBytes())
                             + " bytes that the AOF lacks.");
             longest = tail.length > longest.length ? tail : longest;
         } else {
-            server.log.log(
+            instance.log.log(
                     WARNING,
                     "Could not recover the AOF tail from replica " + replica + ": "
                             + (reply instanceof Reply.Error(String error)
@@ -134,7 +141,7 @@ public final class TailRecovery {
         boolean inTransaction = false;
         try {
             for (byte[][] words = decoder.next(); words != null; words = decoder.next()) {
-                Command command = words.length == 0 ? null : server.commands.resolve(Args.of(words));
+                Command command = words.length == 0 ? null : commands.resolve(Args.of(words));
                 if (command == null || !isReplicated(command)) {
                     return false;
                 }

@@ -1,10 +1,5 @@
 package dev.vedette.store.session;
 
-import dev.vedette.bus.local.SnapshotContents;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +29,6 @@ public final class Session {
     public long lastInteractionMillis;
 
     public Kind kind = Kind.NORMAL;
-    public String name = "";
-    public String libraryName = "";
-    public String libraryVersion = "";
     public int database;
     public boolean authenticated;
     /** The authenticated user. Null means unrestricted access, as for this node's master and internal sessions. */
@@ -48,11 +40,6 @@ public final class Session {
     public @Nullable Session caller;
 
     public boolean closing;
-    public boolean noEvict;
-    public boolean noTouch;
-    public boolean monitor;
-    /** CLIENT REPLY OFF: only out-of-band messages are sent. */
-    public boolean replyOff;
     /** Whether the client connected through the Unix socket. */
     public boolean unixSocket;
     /** The replication offset after the client's last command. WAIT waits for this offset. */
@@ -61,41 +48,8 @@ public final class Session {
     public long seenSequence;
     /** The change stream's sequence number after the client's last command that may have written data. */
     public long changedSequence;
-    /** SCRIPT DEBUG is on: the changes of the client's next script will be rolled back. */
-    public boolean debugsScripts;
-    /** CLIENT REPLY SKIP: mute the next command's reply. */
-    public boolean skipNextReply;
     /** Whether the client's next command is waiting for CLIENT PAUSE to end. */
     public boolean postponed;
-
-    /** Heap bytes held by the client's MULTI queue and (next two fields) its watched keys and subscriptions. */
-    public long queuedBytes;
-
-    public long watchedBytes;
-    public long subscribedBytes;
-    /** The client's memory usage at the last measurement. */
-    public long countedBytes;
-    /** The output buffer part of {@link #countedBytes}, if the client has CLIENT TRACKING on. */
-    public long countedTrackedBytes;
-
-    /** Commands queued since MULTI, or null outside of a transaction. */
-    public @Nullable List<Args> transaction;
-    /** The union and (next field) the intersection of the queued commands' {@code CommandFlag} bits. */
-    public long transactionAnyFlags;
-
-    public long transactionCommonFlags;
-    /** A command could not be queued: EXEC must fail with EXECABORT. */
-    public boolean transactionBroken;
-    /** A watched key changed: EXEC must reply with null. */
-    public boolean watchBroken;
-    /** The watched keys, each with its database. */
-    public final List<WatchedKey> watched = new ArrayList<>();
-    /** Watched keys that had already expired at the time of WATCH and have not been removed since. */
-    public final Set<WatchedKey> watchedExpired = new LinkedHashSet<>();
-
-    public final Set<ByteKey> channels = new LinkedHashSet<>();
-    public final Set<ByteKey> patterns = new LinkedHashSet<>();
-    public final Set<ByteKey> shardChannels = new LinkedHashSet<>();
 
     /** The CLIENT TRACKING settings, or null if tracking is off. */
     public @Nullable TrackingMode tracking;
@@ -103,20 +57,16 @@ public final class Session {
     /** The wait that blocks this client, or null. */
     public @Nullable Wait waiting;
 
+    /** The open transaction, or null outside of MULTI. */
+    public @Nullable Transaction transaction;
+    /** The watched keys, or null if there are none. */
+    public @Nullable WatchList watched;
+    /** The subscriptions, or null if there are none. */
+    public @Nullable Subscriptions subscriptions;
+
+    public final ClientOptions options = new ClientOptions();
+    public final CountedBytes counted = new CountedBytes();
     public final ReplicaDetails replica = new ReplicaDetails();
-
-    /** A watched key in a database. */
-    public record WatchedKey(int database, ByteKey key) {}
-
-    /** The settings that a replica announced with REPLCONF before PSYNC. */
-    public static final class ReplicaDetails {
-        public int listeningPort;
-        public @Nullable String announcedIp;
-        public boolean eof;
-        public boolean psync2;
-        public boolean rdbOnly;
-        public SnapshotContents contents = SnapshotContents.ALL;
-    }
 
     /** The reason why a client is blocked. While it is set, the client's further commands are not processed. */
     public interface Wait {
@@ -172,15 +122,18 @@ public final class Session {
         return transaction != null;
     }
 
-    /** Returns the total number of channel, pattern and shard channel subscriptions. */
-    public int subscriptions() {
-        // Called for every request, so avoid touching the three sets (six objects) when there are no subscriptions.
-        return subscribedBytes == 0 ? 0 : channels.size() + patterns.size() + shardChannels.size();
+    /** Returns whether a watched key has changed, so that EXEC must reply with null. */
+    public boolean isWatchBroken() {
+        return watched != null && watched.broken;
+    }
+
+    public boolean isSubscribed() {
+        return subscriptions != null;
     }
 
     /** Returns whether the client is a RESP2 subscriber, which may send only pub/sub commands. */
     public boolean inPubSubMode() {
-        return subscriptions() > 0 && replies.protocol() == 2;
+        return isSubscribed() && replies.protocol() == 2;
     }
 
     /** Returns whether the client is connected through loopback or the Unix socket. */

@@ -3,9 +3,10 @@ package dev.vedette.store.sync;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.appendonly.AppendOnlyFile;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.connection.MasterConnection;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.DumpLoader.Outcome;
@@ -44,7 +45,8 @@ public final class FullSync {
 
     private static final String LOADING = "MASTER <-> REPLICA sync: Loading DB in memory";
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
     private final Scripting scripting;
     private final Roles roles;
     private final MasterConnection master;
@@ -56,7 +58,8 @@ public final class FullSync {
 
     /** @param garbage called when a large amount of data has become garbage at once */
     public FullSync(
-            ServerState server,
+            Instance instance,
+            Dataset dataset,
             Scripting scripting,
             Roles roles,
             MasterConnection master,
@@ -64,7 +67,8 @@ public final class FullSync {
             AppendOnlyFile appendOnly,
             DumpLoader loader,
             Runnable garbage) {
-        this.server = server;
+        this.instance = instance;
+        this.dataset = dataset;
         this.scripting = scripting;
         this.roles = roles;
         this.master = master;
@@ -75,11 +79,11 @@ public final class FullSync {
     }
 
     private void log(String line) {
-        server.log.log(Level.INFO, line);
+        instance.log.log(Level.INFO, line);
     }
 
     private boolean isPresent(long term) {
-        return term == server.replication.term() && server.replication.isReplica();
+        return term == dataset.replication.term() && dataset.replication.isReplica();
     }
 
     /** A new term means that an operator or sentinel changed the master, so the next refusal is logged again. */
@@ -97,7 +101,7 @@ public final class FullSync {
     void arrives(ToStore.SnapshotArrives arriving) {
         if (isPresent(arriving.term())) {
             begin(arriving.term());
-            loader.ahead(Path.of(arriving.path()), arriving.source(), server.keyspace.size() == 0);
+            loader.ahead(Path.of(arriving.path()), arriving.source(), dataset.keyspace.size() == 0);
         }
     }
 
@@ -112,7 +116,7 @@ public final class FullSync {
             return;
         }
         begin(request.term());
-        if (server.keyspace.size() == 0 || request.path() == null) {
+        if (dataset.keyspace.size() == 0 || request.path() == null) {
             log(LOADING);
         }
         String path = request.path();
@@ -127,9 +131,9 @@ public final class FullSync {
     }
 
     private DumpLoader.Load stream(RdbSource source, ToStore.LoadSnapshot request, Answer answer) {
-        boolean sameHistory = request.replid().equals(server.replication.replid());
+        boolean sameHistory = request.replid().equals(dataset.replication.replid());
         boolean served =
-                sameHistory && server.config.getString("repl-diskless-load").equals("swapdb");
+                sameHistory && instance.config.getString("repl-diskless-load").equals("swapdb");
         return loader.source(source, served ? Purpose.FULL_SYNC_ASIDE : Purpose.FULL_SYNC, done(request, null, answer));
     }
 
@@ -145,10 +149,10 @@ public final class FullSync {
         stopSaving();
         appendOnly.suspend();
         file.checked();
-        if (server.keyspace.size() > 0) {
+        if (dataset.keyspace.size() > 0) {
             log("MASTER <-> REPLICA sync: Flushing old data");
             log(LOADING);
-            server.deleteAllKeys();
+            dataset.deleteAllKeys();
             roles.emptied();
             garbage.run();
         }
@@ -165,7 +169,7 @@ public final class FullSync {
     }
 
     private void ended(ToStore.LoadSnapshot request, @Nullable ReceivedDump file, Outcome outcome, Answer answer) {
-        server.tick();
+        instance.clock.tick();
         roles.loading(() -> {});
         if (outcome instanceof Outcome.Loaded(LoadedDump dump)) {
             if (isPresent(request.term())) {
@@ -190,16 +194,15 @@ public final class FullSync {
     private StreamIdentity activate(ToStore.LoadSnapshot request, @Nullable ReceivedDump file, LoadedDump dump) {
         stopSaving();
         appendOnly.suspend();
-        loader.adopt(dump, server.keyspace);
-        for (int i = 0; i < server.keyspace.databaseCount(); i++) {
-            server.keyChanges.emptied(server.keyspace.database(i));
-            server.keyWaits.databaseChanged(i);
+        loader.adopt(dump, dataset.keyspace);
+        for (int i = 0; i < dataset.keyspace.databaseCount(); i++) {
+            dataset.keyChanges.reloaded(dataset.keyspace.database(i));
         }
         ReplicationPoint point = dump.point();
         master.select(point == null ? 0 : Math.max(0, point.database()));
         StreamIdentity at = roles.loaded(request.replid(), request.offset(), point != null && point.localWrites());
         if (file == null) {
-            server.persistence.dirty++; // no dump on disk has this dataset
+            dataset.persistence.dirty++; // no dump on disk has this dataset
         } else {
             file.inForce();
         }

@@ -4,9 +4,10 @@ import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.StreamFeed;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
-import dev.vedette.store.command.ServerState;
 import dev.vedette.store.connection.MasterConnection;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.instance.Clock;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.ReplicationReports;
 import dev.vedette.store.role.Roles;
@@ -20,7 +21,8 @@ import io.vertx.core.internal.ContextInternal;
 /** Handles messages and requests from the replication verticle. Runs on the store's event loop. */
 public final class ReplicationInbox {
 
-    private final ServerState server;
+    private final Clock clock;
+    private final Dataset dataset;
     private final Scripting scripting;
     private final ReplicationOutbox outbox;
     private final Roles roles;
@@ -32,7 +34,8 @@ public final class ReplicationInbox {
 
     /** @param context the store verticle's context */
     public ReplicationInbox(
-            ServerState server,
+            Clock clock,
+            Dataset dataset,
             Scripting scripting,
             ReplicationOutbox outbox,
             Roles roles,
@@ -41,7 +44,8 @@ public final class ReplicationInbox {
             Snapshots snapshots,
             FullSync fullSync,
             Context context) {
-        this.server = server;
+        this.clock = clock;
+        this.dataset = dataset;
         this.scripting = scripting;
         this.outbox = outbox;
         this.roles = roles;
@@ -57,7 +61,7 @@ public final class ReplicationInbox {
             scripting.afterwards(() -> take(message));
             return;
         }
-        server.tick();
+        clock.tick();
         switch (message.body()) {
             case ToStore.ApplyStream apply -> {
                 if (isPresent(apply.term())) {
@@ -67,7 +71,7 @@ public final class ReplicationInbox {
             case ToStore.ApplyMark mark -> reply(message, "");
             case ToStore.OpenFeed open -> reply(message, new Feed(open.term()));
             case ToStore.StopApplying stop
-            when server.appendOnly.reloading -> message.fail(1, "the append-only file is being loaded");
+            when dataset.appendOnly.reloading -> message.fail(1, "the append-only file is being loaded");
             case ToStore.StopApplying stop ->
                 reply(message, isPresent(stop.term()) ? master.stop() : outbox.identity());
             case ToStore.OpenStream open -> reply(message, roles.open(open.freshReplid()));
@@ -77,7 +81,7 @@ public final class ReplicationInbox {
             case ToStore.SnapshotCancel cancel -> snapshots.cancel(cancel);
             case ToStore.SnapshotArrives arrives -> fullSync.arrives(arrives);
             case ToStore.LoadSnapshot load -> fullSync.load(load, answer(message));
-            case ToStore.CountKeys count -> reply(message, server.keyspace.size());
+            case ToStore.CountKeys count -> reply(message, dataset.keyspace.size());
             case ToStore report -> reports.take(report);
         }
     }
@@ -102,7 +106,7 @@ public final class ReplicationInbox {
         }
 
         private void apply(Buffer bytes) {
-            server.tick();
+            clock.tick();
             if (isPresent(term)) {
                 master.apply(bytes);
             }
@@ -141,7 +145,7 @@ public final class ReplicationInbox {
     }
 
     private boolean isPresent(long term) {
-        return term == server.replication.term() && server.replication.isReplica();
+        return term == dataset.replication.term() && dataset.replication.isReplica();
     }
 
     /**
@@ -149,8 +153,8 @@ public final class ReplicationInbox {
      */
     private Snapshots.Cut cut() {
         outbox.sendChanges();
-        boolean replica = server.replication.isReplica();
-        server.changes.forgetSelected();
-        return new Snapshots.Cut(outbox.identity(), replica ? master.database() : 0, server.changes.hasLocalWrites());
+        boolean replica = dataset.replication.isReplica();
+        dataset.changes.forgetSelected();
+        return new Snapshots.Cut(outbox.identity(), replica ? master.database() : 0, dataset.changes.hasLocalWrites());
     }
 }

@@ -33,7 +33,7 @@ class CommandDocumentTest {
 
     private static String text() {
         Map<String, List<Command>> groups = new TreeMap<>();
-        for (Command command : new MemoryServer().state.commands.all()) {
+        for (Command command : new MemoryServer().store.commands.all()) {
             if (!command.group().equals(UNSUPPORTED_GROUP)) {
                 groups.computeIfAbsent(command.group(), group -> new ArrayList<>())
                         .add(command);

@@ -23,7 +23,7 @@ class LazyFreeTest {
     }
 
     private long counted() {
-        return server.state.stats.lazyFreedObjects;
+        return server.store.stats.lazyFreedObjects;
     }
 
     @Test

@@ -104,7 +104,7 @@ class NoGarbageTest {
 
     /** Taking the changes is the owner's once-a-turn allocation and not what is measured. */
     private static void discardChanges(MemoryServer server) {
-        server.state.changes.close();
-        server.state.changes.open(0);
+        server.store.dataset.changes.close();
+        server.store.dataset.changes.open(0);
     }
 }

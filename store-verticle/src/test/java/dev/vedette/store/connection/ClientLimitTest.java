@@ -20,29 +20,29 @@ class ClientLimitTest {
 
     @Test
     void lowersMaxclientsToWhatTheSystemAllows() {
-        assertNull(new ClientLimit(server.state, 256, 60).apply());
-        assertEquals(164, server.state.config.getInt("maxclients"));
-        assertEquals(164, server.state.settings.maxClients);
+        assertNull(new ClientLimit(server.store.instance, server.store.clients.registry, 256, 60).apply());
+        assertEquals(164, server.store.instance.config.getInt("maxclients"));
+        assertEquals(164, server.store.instance.settings.maxClients);
         assertEquals(new Reply.Simple("OK"), set("100"));
         assertEquals(
                 new Reply.Error(
                         "ERR CONFIG SET failed (possibly related to argument 'maxclients') - The operating system"
                                 + " is not able to handle the specified number of clients, try with 164"),
                 set("165"));
-        assertEquals(100, server.state.settings.maxClients);
+        assertEquals(100, server.store.instance.settings.maxClients);
     }
 
     @Test
     void leavesItWhereThereIsEnough() {
-        assertNull(new ClientLimit(server.state, 20_000, 60).apply());
-        assertEquals(10_000, server.state.config.getInt("maxclients"));
-        assertNull(new ClientLimit(server.state, Long.MAX_VALUE, 60).apply());
+        assertNull(new ClientLimit(server.store.instance, server.store.clients.registry, 20_000, 60).apply());
+        assertEquals(10_000, server.store.instance.config.getInt("maxclients"));
+        assertNull(new ClientLimit(server.store.instance, server.store.clients.registry, Long.MAX_VALUE, 60).apply());
         assertEquals(new Reply.Simple("OK"), set("19000"));
     }
 
     @Test
     void refusesToBeginWithoutAnyClient() {
-        String refusal = new ClientLimit(server.state, 80, 60).apply();
+        String refusal = new ClientLimit(server.store.instance, server.store.clients.registry, 80, 60).apply();
         assertNotNull(refusal);
         assertTrue(refusal.contains("at least 93"), refusal);
     }

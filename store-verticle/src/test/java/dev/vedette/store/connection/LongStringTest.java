@@ -75,7 +75,7 @@ class LongStringTest {
     }
 
     private Object entry() {
-        Object entry = server.state.keyspace.database(0).peekRaw(KEY, 0, 1);
+        Object entry = server.store.dataset.keyspace.database(0).peekRaw(KEY, 0, 1);
         assertNotNull(entry);
         return entry;
     }

@@ -25,7 +25,7 @@ class ParsedReadTest {
     private final long seed = System.nanoTime();
     private final String replay = "seed " + seed;
     private final Random random = new Random(seed);
-    private final CommandTable table = new MemoryServer().state.commands;
+    private final CommandTable table = new MemoryServer().store.commands;
 
     @Test
     void keepsAllBytesAndFindsOnlyWhatTheConnectionsParserFinds() {

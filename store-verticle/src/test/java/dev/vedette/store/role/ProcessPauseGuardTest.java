@@ -21,12 +21,12 @@ class ProcessPauseGuardTest {
     private final MemoryClient client = server.client();
 
     private void replica(long id) {
-        server.store.reports.take(
-                new ReplicaProgress(id, "10.0.0.1", 6380, ReplicaStatus.ONLINE, 0, -1, server.state.nowMillis(), 0));
+        server.store.reports.take(new ReplicaProgress(
+                id, "10.0.0.1", 6380, ReplicaStatus.ONLINE, 0, -1, server.store.instance.clock.nowMillis(), 0));
     }
 
     private void standStill() {
-        server.state.clock.alive();
+        server.store.instance.clock.alive();
         server.advance(3000);
     }
 
@@ -68,14 +68,14 @@ class ProcessPauseGuardTest {
         replica(91);
         standStill();
         server.store.reports.take(new ReplicaGone(91));
-        long offset = server.state.changes.offset();
+        long offset = server.store.dataset.changes.offset();
         assertNull(client.command("SET", "k", "v"));
         server.client().command("REPLICAOF", "10.0.0.1", "6380");
         server.advance(1);
         Reply reply = client.next();
         assertNotNull(reply);
         assertTrue(String.valueOf(reply.text()).startsWith("READONLY"), String.valueOf(reply));
-        assertEquals(offset, server.state.changes.offset());
+        assertEquals(offset, server.store.dataset.changes.offset());
     }
 
     @Test
@@ -83,9 +83,9 @@ class ProcessPauseGuardTest {
         replica(91);
         standStill();
         server.store.reports.take(new ReplicaGone(91));
-        long offset = server.state.changes.offset();
+        long offset = server.store.dataset.changes.offset();
         assertNotNull(client.command("PUBLISH", "__sentinel__:hello", "127.0.0.1,26379,me,0,m,127.0.0.1,6379,0"));
-        assertEquals(offset, server.state.changes.offset());
+        assertEquals(offset, server.store.dataset.changes.offset());
         assertNull(server.client().command("PUBLISH", "news", "of the day"), "as any other message");
     }
 

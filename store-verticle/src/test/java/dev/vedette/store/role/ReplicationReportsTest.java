@@ -56,12 +56,13 @@ class ReplicationReportsTest {
         assertEquals(0, BacklogState.NONE.memoryBytesAt(1_000_000));
         server.store.reports.take(new BacklogState(true, 1, 16_384, 0, 16_384, 16_384));
         client.command("SET", "k", "x".repeat(20_000));
-        assertEquals(32_768, server.state.memory.replicationBytes());
+        assertEquals(32_768, server.store.memory.usage.replicationBytes());
     }
 
     @Test
     void whatIsHeldForLinksThatMayBeCutIsToldApart() {
-        server.state
+        server.store
+                .dataset
                 .replication
                 .replicas()
                 .put(9L, new ToStore.ReplicaProgress(9, "127.0.0.1", 6380, ToStore.ReplicaStatus.ONLINE, 0, -1, 0, 0));
@@ -72,14 +73,14 @@ class ReplicationReportsTest {
         assertEquals("" + (2_000_000 - 1_048_576), info("memory", "mem_clients_slaves"));
         assertEquals("" + (5_000_000 - 1_048_576), info("memory", "mem_not_counted_for_evict"));
         assertTrue(Long.parseLong(info("memory", "used_memory_overhead")) > 5_000_000);
-        server.state.replication.replicas().clear();
+        server.store.dataset.replication.replicas().clear();
         assertEquals("0", info("memory", "mem_clients_slaves"));
     }
 
     @Test
     void whileDataIsLoadedAsideAllIsServedButWhatWouldDisturbTheLoad() {
         client.command("SET", "k", "v");
-        server.state.persistence.asyncLoading = true;
+        server.store.dataset.persistence.asyncLoading = true;
         assertEquals(Reply.Bulk.of("v"), client.command("GET", "k"));
         assertEquals(LOADING, client.command("REPLICAOF", "NO", "ONE"));
         assertEquals(LOADING, client.command("CONFIG", "SET", "appendonly", "no"));
@@ -89,7 +90,7 @@ class ReplicationReportsTest {
         assertTrue(String.valueOf(client.command("EXEC")).contains("EXECABORT"));
         assertEquals("0", info("persistence", "loading"));
         assertEquals("1", info("persistence", "async_loading"));
-        server.state.persistence.asyncLoading = false;
+        server.store.dataset.persistence.asyncLoading = false;
         assertEquals(new Reply.Simple("OK"), client.command("REPLICAOF", "NO", "ONE"));
     }
 }

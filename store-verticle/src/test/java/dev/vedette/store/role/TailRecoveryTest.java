@@ -22,7 +22,8 @@ class TailRecoveryTest {
     private static List<String> taken(int replicas, OtherServers network, String... configuration) {
         List<String> tails = new ArrayList<>();
         new TailRecovery(
-                        new MemoryServer(configuration).state,
+                        new MemoryServer(configuration).store.instance,
+                        new MemoryServer(configuration).store.commands,
                         network,
                         new StoredPosition.TailRequest(
                                 IntStream.range(0, replicas)

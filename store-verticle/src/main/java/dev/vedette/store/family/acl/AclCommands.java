@@ -12,6 +12,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.syntax.ByteText;
@@ -30,9 +31,11 @@ public final class AclCommands {
     private static final int PASSWORD_BITS_MAX = 4096;
     private static final int LOG_ENTRIES = 10;
 
+    private final ServerConfig config;
     private final Users users;
 
-    public AclCommands(Users users) {
+    public AclCommands(ServerConfig config, Users users) {
+        this.config = config;
         this.users = users;
     }
 
@@ -222,8 +225,8 @@ public final class AclCommands {
 
     // ------------------------------------------------------------------ LOAD and SAVE
 
-    private static boolean hasFile(Call call) {
-        if (!UserFile.isConfigured(call.server.config)) {
+    private boolean hasFile(Call call) {
+        if (!UserFile.isConfigured(config)) {
             call.fail("ERR This Redis instance is not configured to use an ACL file. You may want to specify users via"
                     + " the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a Redis"
                     + " configuration file set) in order to store users in the Redis configuration.");
@@ -233,7 +236,7 @@ public final class AclCommands {
 
     private void load(Call call) {
         if (hasFile(call)) {
-            String errors = UserFile.load(call.server.config, users, call.dispatcher(), call.session());
+            String errors = UserFile.load(config, users, call.dispatcher(), call.session());
             if (errors == null) {
                 call.out().ok();
             } else {
@@ -245,7 +248,7 @@ public final class AclCommands {
     private void save(Call call) {
         if (hasFile(call)) {
             try {
-                UserFile.save(call.server.config, users);
+                UserFile.save(config, users);
                 call.out().ok();
             } catch (IOException e) {
                 users.warn("Writing ACL file for ACL SAVE: " + e);
@@ -299,7 +302,7 @@ public final class AclCommands {
     }
 
     private static @Nullable Command find(Call call, Args args) {
-        Command command = call.server.commands.find(args);
+        Command command = call.commands().find(args);
         return command == null || command.subcommands().isEmpty() || args.count() == 1
                 ? command
                 : command.subcommand(args.text(1));

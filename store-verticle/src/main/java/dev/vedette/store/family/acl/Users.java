@@ -1,14 +1,15 @@
 package dev.vedette.store.family.acl;
 
+import dev.vedette.store.client.ClientLine;
+import dev.vedette.store.client.ClientRegistry;
+import dev.vedette.store.client.PubSub;
 import dev.vedette.store.command.AccessControl;
-import dev.vedette.store.command.ClientLine;
-import dev.vedette.store.command.ClientRegistry;
-import dev.vedette.store.command.Clock;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.instance.Clock;
 import dev.vedette.store.session.Account;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
@@ -326,9 +327,11 @@ public final class Users implements AccessControl {
     }
 
     private static boolean hasDeniedSubscription(Session session, java.util.Set<ByteKey> allowed) {
-        return !session.patterns.stream().allMatch(pattern -> Selector.matches(allowed, pattern.bytes(), true))
-                || !session.channels.stream().allMatch(channel -> Selector.matches(allowed, channel.bytes(), false))
-                || !session.shardChannels.stream()
+        return !PubSub.of(session, PubSub.Kind.PATTERN).stream()
+                        .allMatch(pattern -> Selector.matches(allowed, pattern.bytes(), true))
+                || !PubSub.of(session, PubSub.Kind.CHANNEL).stream()
+                        .allMatch(channel -> Selector.matches(allowed, channel.bytes(), false))
+                || !PubSub.of(session, PubSub.Kind.SHARD).stream()
                         .allMatch(channel -> Selector.matches(allowed, channel.bytes(), false));
     }
 

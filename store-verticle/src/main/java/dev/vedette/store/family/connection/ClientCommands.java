@@ -7,13 +7,14 @@ import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
 import static dev.vedette.store.command.CommandFlag.SENTINEL;
 import static dev.vedette.store.command.CommandFlag.STALE;
 
+import dev.vedette.store.client.ClientLine;
+import dev.vedette.store.client.ClientState;
+import dev.vedette.store.client.Pauses;
 import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.ClientLine;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.command.Pauses;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
@@ -79,10 +80,14 @@ public final class ClientCommands {
         };
     }
 
+    private final ClientState clients;
+    private final TrackingCommands trackingCommands;
     private final Users users;
 
     /** Creates the commands. {@code users} resolves the USER filter of CLIENT KILL. */
-    public ClientCommands(Users users) {
+    public ClientCommands(ClientState clients, Users users) {
+        this.clients = clients;
+        this.trackingCommands = new TrackingCommands(clients);
         this.users = users;
     }
 
@@ -120,7 +125,7 @@ public final class ClientCommands {
                         admin("list", "2.4.0", -2, "Describes all clients, optionally filtered by type or ID.")
                                 .complexity("O(N) for N clients.")
                                 .tips("nondeterministic_output")
-                                .runs(ClientCommands::list),
+                                .runs(this::list),
                         admin("no-evict", "7.0.0", 3, "Exempts the client from client eviction.")
                                 .runs(ClientCommands::noEvict),
                         subcommand(
@@ -130,7 +135,7 @@ public final class ClientCommands {
                                         "Keeps the client's commands from updating LRU and LFU statistics.")
                                 .runs(ClientCommands::noTouch),
                         admin("pause", "2.9.50", -3, "Pauses all commands, or only writes, for a given time.")
-                                .runs(ClientCommands::pause),
+                                .runs(this::pause),
                         subcommand("reply", "3.2.0", 3, "Turns replies to the client on or off.")
                                 .runs(ClientCommands::reply),
                         subcommand("setinfo", "7.2.0", 4, "Records the name or version of the client's library.")
@@ -148,16 +153,16 @@ public final class ClientCommands {
                                         -3,
                                         "Turns invalidation messages for client-side caching on or off.")
                                 .complexity("O(N) for N prefixes.")
-                                .runs(TrackingCommands::tracking),
+                                .runs(trackingCommands::tracking),
                         subcommand("trackinginfo", "6.2.0", 2, "Returns the client's tracking settings.")
                                 .runs(TrackingCommands::info),
                         admin("unblock", "5.0.0", -3, "Unblocks a blocked client.")
                                 .complexity("O(log(N)) for N clients.")
-                                .runs(ClientCommands::unblock),
+                                .runs(this::unblock),
                         admin("unpause", "6.2.0", 2, "Ends CLIENT PAUSE.")
                                 .complexity("O(N) for N paused clients.")
                                 .runs(call -> {
-                                    call.server.pauses.end(Pauses.Purpose.CLIENT_COMMAND);
+                                    clients.pauses.end(Pauses.Purpose.CLIENT_COMMAND);
                                     call.out().ok();
                                 })));
     }
@@ -179,10 +184,10 @@ public final class ClientCommands {
     // ------------------------------------------------------------------ names
 
     private static void getName(Call call) {
-        if (call.session().name.isEmpty()) {
+        if (call.session().options.name.isEmpty()) {
             call.out().nil();
         } else {
-            call.out().bulk(call.session().name);
+            call.out().bulk(call.session().options.name);
         }
     }
 
@@ -192,7 +197,7 @@ public final class ClientCommands {
      */
     static void setName(Call call, int arg) {
         if (isPrintable(call.args(), arg)) {
-            call.session().name = call.args().text(arg);
+            call.session().options.name = call.args().text(arg);
         } else {
             call.fail("ERR Client names cannot contain spaces, newlines or special characters.");
         }
@@ -216,9 +221,9 @@ public final class ClientCommands {
                     + " cannot contain spaces, newlines or special characters.");
         } else {
             if (name) {
-                call.session().libraryName = call.args().text(3);
+                call.session().options.libraryName = call.args().text(3);
             } else {
-                call.session().libraryVersion = call.args().text(3);
+                call.session().options.libraryVersion = call.args().text(3);
             }
             call.out().ok();
         }
@@ -227,27 +232,27 @@ public final class ClientCommands {
     // ------------------------------------------------------------------ INFO and LIST
 
     private static void info(Call call) {
-        verbatim(call, ClientLine.of(call.session(), call) + "\n");
+        verbatim(call, ClientLine.of(call.session(), call.nowMillis(), call.args()) + "\n");
     }
 
     private static void verbatim(Call call, String text) {
         call.out().verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void list(Call call) {
+    private void list(Call call) {
         StringBuilder lines = new StringBuilder();
         if (call.argc() == 2) {
-            call.server.clients.all().forEach(session -> describe(call, session, lines));
+            clients.registry.all().forEach(session -> describe(call, session, lines));
         } else if (call.argc() == 4 && call.args().is(2, "type")) {
             ClientFilter.Type type = ClientFilter.type(call, 3);
-            for (Session session : call.server.clients.all()) {
+            for (Session session : clients.registry.all()) {
                 if (ClientFilter.Type.of(session) == type) {
                     describe(call, session, lines);
                 }
             }
         } else if (call.argc() > 3 && call.args().is(2, "id")) {
             for (int i = 3; i < call.argc() && !call.failed(); i++) {
-                Session session = call.server.clients.get(call.integerArg(i, "ERR Invalid client ID"));
+                Session session = clients.registry.get(call.integerArg(i, "ERR Invalid client ID"));
                 if (session != null) {
                     describe(call, session, lines);
                 }
@@ -261,7 +266,9 @@ public final class ClientCommands {
     }
 
     private static void describe(Call call, Session session, StringBuilder lines) {
-        lines.append(ClientLine.of(session, call)).append('\n');
+        long now = call.nowMillis();
+        lines.append(session == call.session() ? ClientLine.of(session, now, call.args()) : ClientLine.of(session, now))
+                .append('\n');
     }
 
     // ------------------------------------------------------------------ KILL, UNBLOCK and PAUSE
@@ -274,7 +281,7 @@ public final class ClientCommands {
         }
         int killed = 0;
         boolean killsSelf = false;
-        for (Session session : new ArrayList<>(call.server.clients.all())) {
+        for (Session session : new ArrayList<>(clients.registry.all())) {
             if (filter.matches(session, call.session())) {
                 killed++;
                 if (session == call.session()) {
@@ -296,7 +303,7 @@ public final class ClientCommands {
         }
     }
 
-    private static void unblock(Call call) {
+    private void unblock(Call call) {
         boolean error = false;
         if (call.argc() > 4) {
             call.fail("ERR unknown subcommand or wrong number of arguments for '"
@@ -314,22 +321,22 @@ public final class ClientCommands {
         if (call.failed()) {
             return;
         }
-        Session session = call.server.clients.get(id);
+        Session session = clients.registry.get(id);
         Session.Wait wait = session == null ? null : session.waiting;
         if (session == null || wait == null) {
             call.out().integer(0);
             return;
         }
         if (error) {
-            call.dispatcher().endWait(session, "UNBLOCKED client unblocked via CLIENT UNBLOCK");
+            call.dispatcher().blocked().endWait(session, "UNBLOCKED client unblocked via CLIENT UNBLOCK");
         } else {
             wait.timedOut(session);
-            call.dispatcher().endWait(session);
+            call.dispatcher().blocked().endWait(session);
         }
         call.out().integer(1);
     }
 
-    private static void pause(Call call) {
+    private void pause(Call call) {
         if (call.argc() > 4) {
             call.fail("ERR unknown subcommand or wrong number of arguments for '"
                     + call.args().text(1) + "'. Try CLIENT HELP.");
@@ -353,7 +360,7 @@ public final class ClientCommands {
             call.fail("ERR timeout is out of range");
         } else {
             long until = millis == 0 ? 0 : call.nowMillis() + millis;
-            call.server.pauses.begin(Pauses.Purpose.CLIENT_COMMAND, until, all);
+            clients.pauses.begin(Pauses.Purpose.CLIENT_COMMAND, until, all);
             call.out().ok();
         }
     }
@@ -363,14 +370,14 @@ public final class ClientCommands {
     private static void reply(Call call) {
         Session session = call.session();
         if (call.args().is(2, "on")) {
-            session.replyOff = false;
+            session.options.replyOff = false;
             session.replies().setMuted(false);
             call.out().ok();
         } else if (call.args().is(2, "off")) {
-            session.replyOff = true;
+            session.options.replyOff = true;
             session.replies().setMuted(true);
         } else if (call.args().is(2, "skip")) {
-            session.skipNextReply = !session.replyOff;
+            session.options.skipNextReply = !session.options.replyOff;
         } else {
             call.fail(Errors.SYNTAX);
         }
@@ -379,7 +386,7 @@ public final class ClientCommands {
     private static void noEvict(Call call) {
         boolean on = onOrOff(call);
         if (!call.failed()) {
-            call.session().noEvict = on;
+            call.session().options.noEvict = on;
             call.out().ok();
         }
     }
@@ -387,7 +394,7 @@ public final class ClientCommands {
     private static void noTouch(Call call) {
         boolean on = onOrOff(call);
         if (!call.failed()) {
-            call.session().noTouch = on;
+            call.session().options.noTouch = on;
             call.out().ok();
         }
     }

@@ -23,7 +23,7 @@ final class ClientFilter {
             return switch (session.kind) {
                 case MASTER -> MASTER;
                 case REPLICA -> REPLICA;
-                case NORMAL -> session.subscriptions() > 0 ? PUBSUB : NORMAL;
+                case NORMAL -> session.isSubscribed() ? PUBSUB : NORMAL;
             };
         }
     }

@@ -9,10 +9,12 @@ import static dev.vedette.store.command.CommandFlag.NO_AUTH;
 import static dev.vedette.store.command.CommandFlag.SENTINEL;
 import static dev.vedette.store.command.CommandFlag.STALE;
 
+import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
+import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
@@ -29,9 +31,13 @@ public final class ConnectionCommands {
     private static final byte[] EMPTY = {};
     private static final String WRONG_PASSWORD = "WRONGPASS invalid username-password pair or user is disabled.";
 
+    private final ServerConfig config;
+    private final ClientState clients;
     private final Users users;
 
-    public ConnectionCommands(Users users) {
+    public ConnectionCommands(ServerConfig config, ClientState clients, Users users) {
+        this.config = config;
+        this.clients = clients;
         this.users = users;
     }
 
@@ -129,7 +135,7 @@ public final class ConnectionCommands {
         }
         if (number != (int) number) {
             call.fail("ERR value is out of range, value must between -2147483648 and 2147483647");
-        } else if (number < 0 || number >= call.server.keyspace.databaseCount()) {
+        } else if (number < 0 || number >= call.keyspace().databaseCount()) {
             call.fail("ERR DB index is out of range");
         } else {
             call.selectDatabase((int) number);
@@ -148,21 +154,20 @@ public final class ConnectionCommands {
             call.fail("ERR can only reset normal client connections");
             return;
         }
-        session.monitor = false;
-        call.server.monitors.remove(session);
+        session.options.monitor = false;
+
         call.selectDatabase(0);
         session.replies().setProtocol(2);
         users.resetToDefaultUser(session);
-        call.dispatcher().discard(session);
-        call.server.pubSub.remove(session);
-        call.server.tracking.disable(session);
-        session.name = "";
-        if (session.replyOff) {
-            session.replyOff = false;
+        clients.watches.endTransaction(session);
+        clients.release(session);
+        session.options.name = "";
+        if (session.options.replyOff) {
+            session.options.replyOff = false;
             session.replies().setMuted(false);
         }
-        session.skipNextReply = false;
-        session.debugsScripts = false;
+        session.options.skipNextReply = false;
+        session.options.debugsScripts = false;
         call.out().simple("RESET");
     }
 
@@ -247,13 +252,13 @@ public final class ConnectionCommands {
         }
     }
 
-    private static void replyHello(Call call) {
+    private void replyHello(Call call) {
         Replies out = call.out();
         out.map(7);
         out.bulk("server");
         out.bulk("redis");
         out.bulk("version");
-        out.bulk(call.server.config.getString(RedisVersion.DIRECTIVE));
+        out.bulk(config.getString(RedisVersion.DIRECTIVE));
         out.bulk("proto");
         out.integer(out.protocol());
         out.bulk("id");
@@ -261,7 +266,7 @@ public final class ConnectionCommands {
         out.bulk("mode");
         out.bulk("standalone");
         out.bulk("role");
-        out.bulk(call.server.replication.isReplica() ? "replica" : "master");
+        out.bulk(call.onReplica() ? "replica" : "master");
         out.bulk("modules");
         out.array(0);
     }

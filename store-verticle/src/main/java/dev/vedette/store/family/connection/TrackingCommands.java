@@ -1,5 +1,6 @@
 package dev.vedette.store.family.connection;
 
+import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.session.Args;
@@ -16,11 +17,15 @@ import org.jspecify.annotations.Nullable;
 /** The CLIENT subcommands for client-side caching: TRACKING, CACHING, GETREDIR and TRACKINGINFO. */
 final class TrackingCommands {
 
-    private TrackingCommands() {}
+    private final ClientState clients;
+
+    TrackingCommands(ClientState clients) {
+        this.clients = clients;
+    }
 
     // ------------------------------------------------------------------ TRACKING
 
-    static void tracking(Call call) {
+    void tracking(Call call) {
         List<byte[]> prefixes = new ArrayList<>();
         TrackingMode wanted = readOptions(call, prefixes);
         if (call.failed()) {
@@ -29,14 +34,14 @@ final class TrackingCommands {
         if (call.args().is(2, "on")) {
             enable(call, wanted, prefixes);
         } else if (call.args().is(2, "off")) {
-            call.server.tracking.disable(call.session());
+            clients.tracking.disable(call.session());
             call.out().ok();
         } else {
             call.fail(Errors.SYNTAX);
         }
     }
 
-    private static TrackingMode readOptions(Call call, List<byte[]> prefixes) {
+    private TrackingMode readOptions(Call call, List<byte[]> prefixes) {
         Args args = call.args();
         TrackingMode mode = new TrackingMode();
         for (int i = 3; i < call.argc() && !call.failed(); i++) {
@@ -60,18 +65,18 @@ final class TrackingCommands {
         return mode;
     }
 
-    private static void readRedirect(Call call, int arg, TrackingMode mode) {
+    private void readRedirect(Call call, int arg, TrackingMode mode) {
         if (mode.redirect != 0) {
             call.fail("ERR A client can only redirect to a single other client");
             return;
         }
         mode.redirect = call.integerArg(arg);
-        if (!call.failed() && call.server.clients.get(mode.redirect) == null) {
+        if (!call.failed() && clients.registry.get(mode.redirect) == null) {
             call.fail("ERR The client ID you want redirect to does not exist");
         }
     }
 
-    private static void enable(Call call, TrackingMode wanted, List<byte[]> prefixes) {
+    private void enable(Call call, TrackingMode wanted, List<byte[]> prefixes) {
         TrackingMode before = call.session().tracking;
         String refusal = refusal(wanted, before, prefixes);
         if (refusal != null) {
@@ -84,7 +89,7 @@ final class TrackingCommands {
                 wanted.prefixes.add(new ByteKey(new byte[0]));
             }
         }
-        call.server.tracking.enable(call.session(), wanted);
+        clients.tracking.enable(call.session(), wanted);
         call.out().ok();
     }
 

@@ -16,7 +16,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.HashValue;
 import dev.vedette.store.session.Args;
 import java.nio.charset.StandardCharsets;
@@ -243,30 +243,30 @@ public final class FieldExpiryCommands {
         Args args = call.args();
         call.db().scheduleFieldExpiry(args.array(1), args.offset(1), args.length(1));
         call.modified(1, NotifyClass.HASH, "hexpire");
-        call.propagateWords(5 + fields.length);
-        call.word(HPEXPIREAT);
-        call.wordArg(1);
-        call.wordInteger(at);
+        call.propagation().begin(5 + fields.length);
+        call.propagation().arg(HPEXPIREAT);
+        call.propagation().copyArg(1);
+        call.propagation().integer(at);
         fields(call, fields);
     }
 
     private static void reportDeleted(Call call, HashValue hash, int[] fields) {
         call.modified(1, NotifyClass.HASH, "hdel");
-        call.propagateWords(2 + fields.length);
-        call.word(HDEL);
-        call.wordArg(1);
+        call.propagation().begin(2 + fields.length);
+        call.propagation().arg(HDEL);
+        call.propagation().copyArg(1);
         for (int field : fields) {
-            call.wordArg(field);
+            call.propagation().copyArg(field);
         }
         call.removeIfEmpty(1, hash);
     }
 
     /** Appends {@code FIELDS numfields field ...} to the propagated command. */
     private static void fields(Call call, int[] fields) {
-        call.word(FIELDS);
-        call.wordInteger(fields.length);
+        call.propagation().arg(FIELDS);
+        call.propagation().integer(fields.length);
         for (int field : fields) {
-            call.wordArg(field);
+            call.propagation().copyArg(field);
         }
     }
 
@@ -386,9 +386,9 @@ public final class FieldExpiryCommands {
                 setExpireAt(args, hash, field, -1);
             }
             call.modified(1, NotifyClass.HASH, "hpersist");
-            call.propagateWords(4 + kept.length);
-            call.word(HPERSIST);
-            call.wordArg(1);
+            call.propagation().begin(4 + kept.length);
+            call.propagation().arg(HPERSIST);
+            call.propagation().copyArg(1);
             fields(call, kept);
         }
     }
@@ -529,33 +529,33 @@ public final class FieldExpiryCommands {
     private static void propagateSet(Call call, SetOptions options, int end) {
         boolean plain = !options.timed && !options.keepTimes;
         int words = end - options.from;
-        call.propagateWords(plain ? 2 + words : options.timed ? 6 + words : 5 + words);
-        call.word(plain ? HSET : HSETEX);
-        call.wordArg(1);
+        call.propagation().begin(plain ? 2 + words : options.timed ? 6 + words : 5 + words);
+        call.propagation().arg(plain ? HSET : HSETEX);
+        call.propagation().copyArg(1);
         if (options.timed) {
-            call.word(PXAT);
-            call.wordInteger(options.at);
+            call.propagation().arg(PXAT);
+            call.propagation().integer(options.at);
         } else if (options.keepTimes) {
-            call.word(KEEPTTL);
+            call.propagation().arg(KEEPTTL);
         }
         if (!plain) {
-            call.word(FIELDS);
-            call.wordInteger(words / 2);
+            call.propagation().arg(FIELDS);
+            call.propagation().integer(words / 2);
         }
         for (int i = options.from; i < end; i++) {
-            call.wordArg(i);
+            call.propagation().copyArg(i);
         }
     }
 
     /** Propagates a new value for the field at argument 2 as HSETEX KEEPTTL, so that replicas keep the field's TTL. */
     static void propagateKeepingTime(Call call, byte[] value) {
-        call.propagateWords(7);
-        call.word(HSETEX);
-        call.wordArg(1);
-        call.word(KEEPTTL);
-        call.word(FIELDS);
-        call.wordInteger(1);
-        call.wordArg(2);
-        call.word(value);
+        call.propagation().begin(7);
+        call.propagation().arg(HSETEX);
+        call.propagation().copyArg(1);
+        call.propagation().arg(KEEPTTL);
+        call.propagation().arg(FIELDS);
+        call.propagation().integer(1);
+        call.propagation().copyArg(2);
+        call.propagation().arg(value);
     }
 }

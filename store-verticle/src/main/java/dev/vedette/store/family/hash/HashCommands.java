@@ -14,9 +14,9 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.family.key.ScanOptions;
 import dev.vedette.store.keyspace.Decimals;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.HashValue;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.LongDoubles;
@@ -220,7 +220,7 @@ public final class HashCommands {
 
     /** Converts a packed hash to a hash table if any of the arguments exceeds hash-max-listpack-value. */
     private static void admit(Call call, HashValue hash, int from, int end) {
-        int max = call.server.settings.hashMaxListpackValue;
+        int max = call.settings().hashMaxListpackValue;
         for (int i = from; i < end; i++) {
             hash.admit(call.args().length(i), max);
         }
@@ -232,7 +232,7 @@ public final class HashCommands {
         byte[] fields = call.args().array(fieldArg);
         int at = call.args().offset(fieldArg);
         int fieldLength = call.args().length(fieldArg);
-        int entriesMax = call.server.settings.hashMaxListpackEntries;
+        int entriesMax = call.settings().hashMaxListpackEntries;
         if (keepTime) {
             hash.setKeepingTtl(fields, at, fieldLength, value, offset, length, entriesMax);
         } else {
@@ -316,16 +316,16 @@ public final class HashCommands {
             FieldExpiryCommands.propagateKeepingTime(call, text);
             return;
         }
-        call.propagateWords(4);
-        call.word(HSET);
-        call.wordArg(1);
-        call.wordArg(2);
-        call.word(text);
+        call.propagation().begin(4);
+        call.propagation().arg(HSET);
+        call.propagation().copyArg(1);
+        call.propagation().copyArg(2);
+        call.propagation().arg(text);
     }
 
     private static void setNumber(Call call, @Nullable HashValue existing, byte[] text) {
         HashValue hash = existing == null ? new HashValue() : existing;
-        int max = call.server.settings.hashMaxListpackValue;
+        int max = call.settings().hashMaxListpackValue;
         hash.admit(call.args().length(2), max);
         hash.admit(text.length, max);
         set(call, hash, 2, text, 0, text.length, true);

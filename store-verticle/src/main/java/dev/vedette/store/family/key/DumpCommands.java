@@ -14,12 +14,14 @@ import static dev.vedette.store.command.KeySpec.at;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Access;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.snapshot.EntryWriter;
+import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.store.snapshot.ValueBuilder;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormatException;
@@ -36,43 +38,51 @@ public final class DumpCommands {
     private static final byte[] ABSTTL = "ABSTTL".getBytes(StandardCharsets.US_ASCII);
     private static final String COMPLEXITY = "O(N*M) for N elements of M bytes.";
 
-    public static final List<Command> FAMILY = List.of(
-            command("dump", "Serializes the value at a key for RESTORE.")
-                    .since("2.6.0")
-                    .complexity(COMPLEXITY)
-                    .arity(2)
-                    .flags(READONLY)
-                    .acl(KEYSPACE)
-                    .keys(at(1, READ))
-                    .tips("nondeterministic_output")
-                    .runs(DumpCommands::dump),
-            command("restore", "Creates a key from a value serialized by DUMP.")
-                    .since("2.6.0")
-                    .complexity(COMPLEXITY + " Multiply by log(N) for sorted sets.")
-                    .arity(-4)
-                    .flags(WRITE, DENYOOM)
-                    .acl(KEYSPACE, DANGEROUS)
-                    .keys(at(1, OVERWRITE))
-                    .runs(DumpCommands::restore),
-            command("restore-asking", "The variant of RESTORE that Redis Cluster nodes send during slot migration.")
-                    .since("3.0.0")
-                    .complexity(COMPLEXITY + " Multiply by log(N) for sorted sets.")
-                    .group("server")
-                    .arity(-4)
-                    .flags(WRITE, DENYOOM, ASKING)
-                    .acl(KEYSPACE, DANGEROUS)
-                    .keys(at(1, OVERWRITE))
-                    .runs(DumpCommands::restore));
+    private final Instance instance;
+    private final PersistenceState persistence;
 
-    private DumpCommands() {}
+    public DumpCommands(Instance instance, PersistenceState persistence) {
+        this.instance = instance;
+        this.persistence = persistence;
+    }
 
-    private static void dump(Call call) {
+    public List<Command> family() {
+        return List.of(
+                command("dump", "Serializes the value at a key for RESTORE.")
+                        .since("2.6.0")
+                        .complexity(COMPLEXITY)
+                        .arity(2)
+                        .flags(READONLY)
+                        .acl(KEYSPACE)
+                        .keys(at(1, READ))
+                        .tips("nondeterministic_output")
+                        .runs(this::dump),
+                command("restore", "Creates a key from a value serialized by DUMP.")
+                        .since("2.6.0")
+                        .complexity(COMPLEXITY + " Multiply by log(N) for sorted sets.")
+                        .arity(-4)
+                        .flags(WRITE, DENYOOM)
+                        .acl(KEYSPACE, DANGEROUS)
+                        .keys(at(1, OVERWRITE))
+                        .runs(this::restore),
+                command("restore-asking", "The variant of RESTORE that Redis Cluster nodes send during slot migration.")
+                        .since("3.0.0")
+                        .complexity(COMPLEXITY + " Multiply by log(N) for sorted sets.")
+                        .group("server")
+                        .arity(-4)
+                        .flags(WRITE, DENYOOM, ASKING)
+                        .acl(KEYSPACE, DANGEROUS)
+                        .keys(at(1, OVERWRITE))
+                        .runs(this::restore));
+    }
+
+    private void dump(Call call) {
         Object entry = call.lookup(1);
         if (entry == null) {
             call.out().nil();
             return;
         }
-        boolean compression = call.server.config.getBool("rdbcompression");
+        boolean compression = instance.config.getBool("rdbcompression");
         call.out().bulk(DumpPayload.write(compression, out -> EntryWriter.writeValue(out, entry)));
     }
 
@@ -128,7 +138,7 @@ public final class DumpCommands {
         }
     }
 
-    private static void restore(Call call) {
+    private void restore(Call call) {
         Options options = options(call);
         if (options == null) {
             return;
@@ -155,9 +165,9 @@ public final class DumpCommands {
         if (ttl != 0 && call.isDue(expireAt)) {
             if (replaces) {
                 call.modified(1, NotifyClass.GENERIC, "del");
-                call.propagateWords(2);
-                call.word(DEL);
-                call.wordArg(1);
+                call.propagation().begin(2);
+                call.propagation().arg(DEL);
+                call.propagation().copyArg(1);
             }
         } else {
             restored.putAt(call, 1, expireAt);
@@ -174,19 +184,19 @@ public final class DumpCommands {
      * Propagates the command with an absolute expiry time (ABSTTL), so that replication delay does not extend the TTL.
      */
     private static void propagate(Call call, long expireAt) {
-        call.propagateWords(call.argc() + 1);
+        call.propagation().begin(call.argc() + 1);
         for (int i = 0; i < call.argc(); i++) {
             if (i == 2) {
-                call.wordInteger(expireAt);
+                call.propagation().integer(expireAt);
             } else {
-                call.wordArg(i);
+                call.propagation().copyArg(i);
             }
         }
-        call.word(ABSTTL);
+        call.propagation().arg(ABSTTL);
     }
 
     private static void setAccessStats(Call call, Options options) {
-        boolean lfu = call.server.keyspace.isLfu();
+        boolean lfu = call.keyspace().isLfu();
         Args args = call.args();
         if (lfu && options.frequency >= 0) {
             int access = Access.fromCounter((int) options.frequency, call.nowMillis());
@@ -198,10 +208,10 @@ public final class DumpCommands {
     }
 
     /** Parses the payload. Replies with an error and returns null if it is invalid or empty. */
-    private static @Nullable Restored read(Call call) {
-        Restored restored = new Restored(call.server.config);
+    private @Nullable Restored read(Call call) {
+        Restored restored = new Restored(instance.config);
         try {
-            DumpPayload.read(call.bytes(3), !call.server.persistence.skipChecksumValidation, restored);
+            DumpPayload.read(call.bytes(3), !persistence.skipChecksumValidation, restored);
             if (!restored.isEmpty()) {
                 return restored;
             }
@@ -210,7 +220,7 @@ public final class DumpCommands {
                 call.fail("ERR DUMP payload version or checksum are wrong");
                 return null;
             }
-            call.server.log.log(System.Logger.Level.DEBUG, bad.getMessage());
+            instance.log.log(System.Logger.Level.DEBUG, bad.getMessage());
         } catch (IOException impossible) {
             throw new AssertionError("reading from a byte array cannot fail", impossible);
         }

@@ -11,8 +11,8 @@ import static dev.vedette.store.command.KeySpec.at;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.session.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -94,9 +94,9 @@ public final class ExpiryCommands {
         if (call.isDue(at)) {
             call.remove(1);
             call.modified(1, NotifyClass.GENERIC, "del");
-            call.propagateWords(2);
-            call.word(call.server.settings.lazyfreeLazyExpire ? UNLINK : DEL);
-            call.wordArg(1);
+            call.propagation().begin(2);
+            call.propagation().arg(call.settings().lazyfreeLazyExpire ? UNLINK : DEL);
+            call.propagation().copyArg(1);
         } else {
             // A replica can receive a time before 1970. Clamp it, because -1 means "no expiry".
             call.setExpireAt(1, Math.max(0, at));
@@ -107,12 +107,12 @@ public final class ExpiryCommands {
     }
 
     private static void propagate(Call call, long at) {
-        call.propagateWords(call.argc());
-        call.word(PEXPIREAT);
-        call.wordArg(1);
-        call.wordInteger(at);
+        call.propagation().begin(call.argc());
+        call.propagation().arg(PEXPIREAT);
+        call.propagation().copyArg(1);
+        call.propagation().integer(at);
         for (int i = 3; i < call.argc(); i++) {
-            call.wordArg(i);
+            call.propagation().copyArg(i);
         }
     }
 

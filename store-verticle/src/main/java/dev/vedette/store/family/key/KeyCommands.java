@@ -20,10 +20,10 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.keyspace.Access;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.session.Args;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class KeyCommands {
                     .acl(KEYSPACE)
                     .keys(range(1, -1, 1, REMOVE))
                     .tips(SHARDS_TIP, SUM_TIP)
-                    .runs(call -> remove(call, call.server.settings.lazyfreeLazyUserDel)),
+                    .runs(call -> remove(call, call.settings().lazyfreeLazyUserDel)),
             command("unlink", "Deletes keys, like DEL. Neither command waits for memory to be freed.")
                     .since("4.0.0")
                     .complexity("O(N) for N keys; memory is reclaimed later.")
@@ -153,7 +153,7 @@ public final class KeyCommands {
     // ------------------------------------------------------------------ deletion and existence
 
     private static void remove(Call call, boolean lazily) {
-        long largeBefore = call.server.keyspace.largeValuesRemoved();
+        long largeBefore = call.keyspace().largeValuesRemoved();
         int removed = 0;
         for (int i = 1; i < call.argc(); i++) {
             call.prefetchKeys(i, 1);
@@ -163,7 +163,7 @@ public final class KeyCommands {
             }
         }
         if (lazily) {
-            call.server.stats.lazyFreedObjects += call.server.keyspace.largeValuesRemoved() - largeBefore;
+            call.stats().lazyFreedObjects += call.keyspace().largeValuesRemoved() - largeBefore;
         }
         call.out().integer(removed);
     }
@@ -270,7 +270,7 @@ public final class KeyCommands {
         if (call.failed()) {
             return null;
         }
-        if (number < 0 || number >= call.server.keyspace.databaseCount()) {
+        if (number < 0 || number >= call.keyspace().databaseCount()) {
             call.fail("ERR DB index is out of range");
             return null;
         }
@@ -335,9 +335,8 @@ public final class KeyCommands {
      * needs per-key statistics.
      */
     private static int references(Call call, Object entry) {
-        String policy = call.server.settings.maxMemoryPolicy;
-        boolean ownUsage =
-                call.server.settings.maxMemoryBytes > 0 && (policy.endsWith("-lru") || policy.endsWith("-lfu"));
+        String policy = call.settings().maxMemoryPolicy;
+        boolean ownUsage = call.settings().maxMemoryBytes > 0 && (policy.endsWith("-lru") || policy.endsWith("-lfu"));
         boolean small =
                 Entries.isInteger(entry) && Entries.integer(entry) >= 0 && Entries.integer(entry) < SHARED_INTEGERS;
         return small && !ownUsage ? Integer.MAX_VALUE : 1;
@@ -345,7 +344,7 @@ public final class KeyCommands {
 
     private static void objectFreq(Call call) {
         object(call, (c, entry) -> {
-            if (c.server.keyspace.isLfu()) {
+            if (c.keyspace().isLfu()) {
                 c.out().integer(Access.counter(Entries.access(entry), c.nowMillis()));
             } else {
                 c.fail(NOT_LFU);
@@ -355,7 +354,7 @@ public final class KeyCommands {
 
     private static void objectIdletime(Call call) {
         object(call, (c, entry) -> {
-            if (c.server.keyspace.isLfu()) {
+            if (c.keyspace().isLfu()) {
                 c.fail(LFU);
             } else {
                 c.out().integer(Access.idleSeconds(Entries.access(entry), c.nowMillis()));

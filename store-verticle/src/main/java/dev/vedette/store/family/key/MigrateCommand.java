@@ -8,16 +8,18 @@ import static dev.vedette.store.command.CommandFlag.WRITE;
 import static dev.vedette.store.command.KeySpec.ACCESS_DELETE;
 import static dev.vedette.store.command.KeySpec.at;
 
+import dev.vedette.store.client.Migrations;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.KeySpec;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.EndlessWait;
 import dev.vedette.store.session.Session;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * MIGRATE: moves keys to another server. The client blocks until the target replies, but the event loop does not.
- * Meanwhile, commands that would write to the keys wait in {@link dev.vedette.store.command.Migrations}.
+ * Meanwhile, commands that would write to the keys wait in {@link dev.vedette.store.client.Migrations}.
  */
 public final class MigrateCommand {
 
@@ -39,26 +41,38 @@ public final class MigrateCommand {
     private static final int FIRST_OPTION = 6;
     private static final long DEFAULT_TIMEOUT_MILLIS = 1000;
 
-    public static final List<Command> FAMILY = List.of(command("migrate", "Moves keys to another server.")
-            .since("2.6.0")
-            .complexity("O(N) for N bytes serialized, sent and restored.")
-            .arity(-6)
-            .flags(WRITE, MOVABLEKEYS)
-            .acl(KEYSPACE, DANGEROUS)
-            .keys(
-                    at(3, ACCESS_DELETE),
-                    new KeySpec(
-                            0,
-                            "KEYS",
-                            -2,
-                            new KeySpec.Range(-1, 1, 0),
-                            List.of("RW", "access", "delete", "incomplete")))
-            .keyFinder(MigrateCommand::keyArgs)
-            .secrets(MigrateCommand::isSecret)
-            .tips("nondeterministic_output")
-            .runs(MigrateCommand::migrate));
+    private final Instance instance;
+    private final Dataset dataset;
+    private final Migrations migrations;
+    private final OtherServers otherServers;
 
-    private MigrateCommand() {}
+    public MigrateCommand(Instance instance, Dataset dataset, Migrations migrations, OtherServers otherServers) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.migrations = migrations;
+        this.otherServers = otherServers;
+    }
+
+    public List<Command> family() {
+        return List.of(command("migrate", "Moves keys to another server.")
+                .since("2.6.0")
+                .complexity("O(N) for N bytes serialized, sent and restored.")
+                .arity(-6)
+                .flags(WRITE, MOVABLEKEYS)
+                .acl(KEYSPACE, DANGEROUS)
+                .keys(
+                        at(3, ACCESS_DELETE),
+                        new KeySpec(
+                                0,
+                                "KEYS",
+                                -2,
+                                new KeySpec.Range(-1, 1, 0),
+                                List.of("RW", "access", "delete", "incomplete")))
+                .keyFinder(MigrateCommand::keyArgs)
+                .secrets(MigrateCommand::isSecret)
+                .tips("nondeterministic_output")
+                .runs(this::migrate));
+    }
 
     // ------------------------------------------------------------------ arguments
 
@@ -134,7 +148,7 @@ public final class MigrateCommand {
 
     // ------------------------------------------------------------------ sending
 
-    private static void migrate(Call call) {
+    private void migrate(Call call) {
         Args args = call.args();
         Options options = Options.of(args);
         if (options.invalid) {
@@ -183,10 +197,10 @@ public final class MigrateCommand {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static List<byte[]> restore(Call call, byte[] key, Object entry, boolean replace) {
+    private List<byte[]> restore(Call call, byte[] key, Object entry, boolean replace) {
         long expireAt = Entries.expireAt(entry);
         long left = expireAt < 0 ? 0 : Math.max(1, expireAt - call.nowMillis());
-        boolean compression = call.server.config.getBool("rdbcompression");
+        boolean compression = instance.config.getBool("rdbcompression");
         List<byte[]> words = new ArrayList<>(List.of(
                 ascii("RESTORE"),
                 key,
@@ -199,9 +213,9 @@ public final class MigrateCommand {
     }
 
     /** A MIGRATE in progress, waiting for the target's replies. */
-    private static final class Transfer extends EndlessWait {
+    private final class Transfer extends EndlessWait {
         private final Call call;
-        private final ServerState server;
+
         private final Dispatcher dispatcher;
         private final Session session;
         private final Command command;
@@ -213,7 +227,7 @@ public final class MigrateCommand {
 
         Transfer(Call call, boolean copy) {
             this.call = call;
-            this.server = call.server;
+
             this.dispatcher = call.dispatcher();
             this.session = call.session();
             this.command = call.command();
@@ -224,10 +238,10 @@ public final class MigrateCommand {
 
         void begin(OtherServers.Address address, List<List<byte[]>> opening, List<List<byte[]>> commands) {
             call.waitFor(this);
-            call.propagateNothing();
-            server.migrations.begin(database.number(), keys);
+            call.propagation().suppress();
+            migrations.begin(database.number(), keys);
             int openings = opening.size();
-            server.otherServers.ask(
+            otherServers.ask(
                     address,
                     opening,
                     commands,
@@ -236,7 +250,7 @@ public final class MigrateCommand {
 
         /** Deletes the keys that the target restored (unless COPY), then replies with OK or the first error. */
         private void onReplies(List<Reply> replies, int openings) {
-            server.tick();
+            instance.clock.tick();
             String error = replies.size() < openings + keys.size()
                     ? "IOERR error or timeout " + (replies.isEmpty() ? "writing" : "reading") + " to target instance"
                     : null;
@@ -248,18 +262,18 @@ public final class MigrateCommand {
                     restored.add(keys.get(i - openings));
                 }
             }
-            if (!copy && !server.replication.isReplica()) {
+            if (!copy && !dataset.replication.isReplica()) {
                 remove(restored);
             } else if (!copy) {
                 error = "ERR this server became a replica during MIGRATE; the keys were copied but not deleted";
             }
-            server.migrations.end(database.number(), keys);
+            migrations.end(database.number(), keys);
             String finalError = error;
             if (session.waiting == this) {
                 long nanos = System.nanoTime() - startNanos;
-                dispatcher.completeWait(session, command, args, () -> reply(finalError), nanos);
+                dispatcher.blocked().completeWait(session, command, args, () -> reply(finalError), nanos);
             } else {
-                server.changes.endUnit(true);
+                dataset.changes.endUnit(true);
             }
         }
 
@@ -276,13 +290,13 @@ public final class MigrateCommand {
             for (byte[] key : restored) {
                 if (database.remove(key, 0, key.length)) {
                     words.add(key);
-                    server.persistence.dirty++;
-                    server.keyChanges.touched(database, key);
-                    server.keyChanges.publish(NotifyClass.GENERIC, "del", key, database.number());
+                    dataset.persistence.dirty++;
+                    dataset.keyChanges.touched(database, key);
+                    dataset.keyChanges.publish(NotifyClass.GENERIC, "del", key, database.number());
                 }
             }
-            if (words.size() > 1 && server.keyChanges.propagates()) {
-                server.changes.add(database.number(), words.toArray(new byte[0][]));
+            if (words.size() > 1 && dataset.keyChanges.propagates()) {
+                dataset.changes.add(database.number(), words.toArray(new byte[0][]));
             }
         }
     }

@@ -140,7 +140,7 @@ public final class ScanCommands {
             if (entry == null || !isExpired(entry, call.nowMillis())) {
                 return entry;
             }
-            if (database.ttlCount() == database.size() && call.server.replication.isReplica() && tries == TRIES_MAX) {
+            if (database.ttlCount() == database.size() && call.onReplica() && tries == TRIES_MAX) {
                 return entry;
             }
             byte[] key = Entries.key(entry);

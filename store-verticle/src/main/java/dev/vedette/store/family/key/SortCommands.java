@@ -18,8 +18,8 @@ import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.keyspace.value.SetValue;
@@ -148,7 +148,7 @@ public final class SortCommands {
 
     private static void store(Call call, Sorting sorting) {
         int arg = sorting.storeArg;
-        ListValue list = sorting.toList(call.server.settings.listMaxListpackSize);
+        ListValue list = sorting.toList(call.settings().listMaxListpackSize);
         long size = list.size();
         if (size > 0) {
             call.put(arg, list);

@@ -6,10 +6,10 @@ import static dev.vedette.store.command.KeySpec.at;
 import static dev.vedette.store.command.KeySpec.counted;
 import static dev.vedette.store.command.KeySpec.range;
 
+import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
-import dev.vedette.store.command.KeyWaits;
 import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.session.Args;
@@ -95,9 +95,9 @@ public final class BlockingListCommands {
         out.array(2);
         out.bulk(args.array(arg), args.offset(arg), args.length(arg));
         ListCommands.replyEnd(out, list, side);
-        call.propagateWords(2);
-        call.word(side.popCommand());
-        call.wordArg(arg);
+        call.propagation().begin(2);
+        call.propagation().arg(side.popCommand());
+        call.propagation().copyArg(arg);
         ListCommands.removePopped(call, arg, list, side, 1);
         return true;
     }
@@ -189,27 +189,27 @@ public final class BlockingListCommands {
             return;
         }
         if (call.command().name().equals("brpoplpush")) {
-            call.propagateWords(3);
-            call.word(RPOPLPUSH);
-            call.wordArg(1);
-            call.wordArg(2);
+            call.propagation().begin(3);
+            call.propagation().arg(RPOPLPUSH);
+            call.propagation().copyArg(1);
+            call.propagation().copyArg(2);
             return;
         }
-        call.propagateWords(5);
-        call.word(LMOVE);
-        call.wordArg(1);
-        call.wordArg(2);
+        call.propagation().begin(5);
+        call.propagation().arg(LMOVE);
+        call.propagation().copyArg(1);
+        call.propagation().copyArg(2);
         // Match Redis's stream byte for byte: LEFT and RIGHT as the client sent them, or in lower case after blocking.
         if (afterWait) {
-            call.word(from.word());
-            call.word(to.word());
+            call.propagation().arg(from.word());
+            call.propagation().arg(to.word());
         } else {
-            call.wordArg(3);
-            call.wordArg(4);
+            call.propagation().copyArg(3);
+            call.propagation().copyArg(4);
         }
     }
 
-    private static void waitFor(Call call, List<byte[]> keys, long deadlineMillis, KeyWaits.Attempt attempt) {
+    private static void waitFor(Call call, List<byte[]> keys, long deadlineMillis, BlockedClients.Attempt attempt) {
         call.waitForKeys(
                 keys,
                 ValueType.LIST,

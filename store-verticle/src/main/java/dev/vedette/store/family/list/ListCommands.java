@@ -15,7 +15,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
@@ -180,7 +180,7 @@ public final class ListCommands {
     }
 
     private static ListValue newList(Call call) {
-        return new ListValue(call.server.settings.listMaxListpackSize);
+        return new ListValue(call.settings().listMaxListpackSize);
     }
 
     private static void pop(Call call, Side side) {
@@ -299,10 +299,10 @@ public final class ListCommands {
         out.array(2);
         out.bulk(args.array(arg), args.offset(arg), args.length(arg));
         replyPopped(out, list, side, taken);
-        call.propagateWords(3);
-        call.word(side.popCommand());
-        call.wordArg(arg);
-        call.wordInteger(taken);
+        call.propagation().begin(3);
+        call.propagation().arg(side.popCommand());
+        call.propagation().copyArg(arg);
+        call.propagation().integer(taken);
         removePopped(call, arg, list, side, taken);
         return true;
     }

@@ -18,6 +18,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Scripts;
+import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.store.snapshot.Saving;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,12 +30,19 @@ public final class PersistenceCommands {
 
     private static final String GROUP = "server";
 
+    private final PersistenceState persistence;
     private final Saving saving;
     private final AppendOnlyFile appendOnly;
     private final Shutdown shutdown;
     private final Scripts scripts;
 
-    public PersistenceCommands(Saving saving, AppendOnlyFile appendOnly, Shutdown shutdown, Scripts scripts) {
+    public PersistenceCommands(
+            PersistenceState persistence,
+            Saving saving,
+            AppendOnlyFile appendOnly,
+            Shutdown shutdown,
+            Scripts scripts) {
+        this.persistence = persistence;
         this.saving = saving;
         this.appendOnly = appendOnly;
         this.shutdown = shutdown;
@@ -64,7 +72,7 @@ public final class PersistenceCommands {
                         .flags(LOADING, STALE, FAST)
                         .acl(AclCategory.ADMIN, DANGEROUS)
                         .tips("nondeterministic_output")
-                        .runs(call -> call.out().integer(call.server.persistence.lastSaveMillis / 1000)),
+                        .runs(call -> call.out().integer(persistence.lastSaveMillis / 1000)),
                 command("bgrewriteaof", "Rewrites the AOF in the background.")
                         .since("1.0.0")
                         .group(GROUP)

@@ -2,12 +2,13 @@ package dev.vedette.store.family.persistence;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.store.client.Pauses;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.Pauses;
 import dev.vedette.store.command.PendingReply;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.Keyspace;
@@ -25,11 +26,18 @@ public final class Reload {
 
     private static final String FAILED = "ERR Error trying to load the RDB dump";
 
+    private final Instance instance;
+    private final Dataset dataset;
+    private final Pauses pauses;
     private final Saving saving;
     private final DumpLoader loader;
     private final Scripting scripting;
 
-    public Reload(Saving saving, DumpLoader loader, Scripting scripting) {
+    public Reload(
+            Instance instance, Dataset dataset, Pauses pauses, Saving saving, DumpLoader loader, Scripting scripting) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.pauses = pauses;
         this.saving = saving;
         this.loader = loader;
         this.scripting = scripting;
@@ -53,7 +61,7 @@ public final class Reload {
         }
         if (!call.mayBlock()) {
             call.fail("ERR DEBUG RELOAD is not possible within a transaction");
-        } else if (call.server.persistence.isLoading()) {
+        } else if (dataset.persistence.isLoading()) {
             call.fail(Errors.LOADING);
         } else if (save && !saving.save()) {
             call.fail("ERR");
@@ -63,19 +71,19 @@ public final class Reload {
     }
 
     private void load(Call call, boolean flush, boolean merge) {
-        ServerState server = call.server;
+
         PendingReply reply = new PendingReply(call);
-        String history = server.replication.replid();
-        server.pauses.begin(Pauses.Purpose.RELOAD, Long.MAX_VALUE, false);
+        String history = dataset.replication.replid();
+        pauses.begin(Pauses.Purpose.RELOAD, Long.MAX_VALUE, false);
         loader.file(
-                server.config.getPath("dbfilename"),
-                server.replication.isReplica() ? Purpose.RELOAD_AS_REPLICA : Purpose.RELOAD_AS_MASTER,
+                instance.config.getPath("dbfilename"),
+                dataset.replication.isReplica() ? Purpose.RELOAD_AS_REPLICA : Purpose.RELOAD_AS_MASTER,
                 outcome -> {
-                    boolean done = outcome instanceof Outcome.Loaded(LoadedDump dump)
-                            && install(server, dump, history, flush, merge);
-                    server.pauses.end(Pauses.Purpose.RELOAD);
+                    boolean done =
+                            outcome instanceof Outcome.Loaded(LoadedDump dump) && install(dump, history, flush, merge);
+                    pauses.end(Pauses.Purpose.RELOAD);
                     if (done) {
-                        server.log.log(WARNING, "DB reloaded by DEBUG RELOAD");
+                        instance.log.log(WARNING, "DB reloaded by DEBUG RELOAD");
                     }
                     reply.complete(done ? null : FAILED);
                 });
@@ -85,20 +93,20 @@ public final class Reload {
      * Replaces the dataset with the dump, or merges the two. Returns false on a conflict, or if the replication ID
      * changed during the load.
      */
-    private boolean install(ServerState server, LoadedDump dump, String history, boolean flush, boolean merge) {
-        boolean replidChanged = !server.replication.replid().equals(history);
+    private boolean install(LoadedDump dump, String history, boolean flush, boolean merge) {
+        boolean replidChanged = !dataset.replication.replid().equals(history);
         if (flush && !replidChanged) {
-            loader.adopt(dump, server.keyspace);
+            loader.adopt(dump, dataset.keyspace);
             return true;
         }
         if (replidChanged
-                || !merge && overlaps(server.keyspace, dump.keyspace())
+                || !merge && overlaps(dataset.keyspace, dump.keyspace())
                 || !scripting.addLibraries(dump.functions(), merge)) {
             dump.keyspace().release();
             return false;
         }
-        for (int i = 0; i < server.keyspace.databaseCount(); i++) {
-            Database into = server.keyspace.database(i);
+        for (int i = 0; i < dataset.keyspace.databaseCount(); i++) {
+            Database into = dataset.keyspace.database(i);
             dump.keyspace()
                     .database(i)
                     .forEach(entry -> into.putEntry(

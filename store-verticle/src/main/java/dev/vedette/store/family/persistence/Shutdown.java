@@ -6,10 +6,12 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.store.appendonly.AppendOnlyFile;
+import dev.vedette.store.client.ClientState;
+import dev.vedette.store.client.Pauses;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.Pauses;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.EndlessWait;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.Saving;
@@ -53,7 +55,9 @@ public final class Shutdown {
     private static final long CHECK_MILLIS = 100;
     private static final String FAILED = "ERR Errors trying to SHUTDOWN. Check logs.";
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ClientState clients;
     private final Dispatcher dispatcher;
     private final Saving saving;
     private final AppendOnlyFile appendOnly;
@@ -76,8 +80,16 @@ public final class Shutdown {
      * @param port is notified when a shutdown completes or is cancelled
      */
     public Shutdown(
-            ServerState server, Dispatcher dispatcher, Saving saving, AppendOnlyFile appendOnly, ShutdownPort port) {
-        this.server = server;
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            Dispatcher dispatcher,
+            Saving saving,
+            AppendOnlyFile appendOnly,
+            ShutdownPort port) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.clients = clients;
         this.dispatcher = dispatcher;
         this.saving = saving;
         this.appendOnly = appendOnly;
@@ -85,7 +97,7 @@ public final class Shutdown {
     }
 
     private void log(System.Logger.Level level, String text) {
-        server.log.log(level, text);
+        instance.log.log(level, text);
     }
 
     /** Handles SHUTDOWN. The client blocks and gets a reply only if the shutdown fails or is aborted. */
@@ -126,20 +138,20 @@ public final class Shutdown {
         }
         options = wanted;
         log(WARNING, "User requested shutdown...");
-        long timeoutMillis = server.config.getLong("shutdown-timeout") * 1000;
+        long timeoutMillis = instance.config.getLong("shutdown-timeout") * 1000;
         if (wanted.contains(Option.NOW)
                 || timeoutMillis == 0
                 || laggingReplicas().isEmpty()) {
             finish();
             return;
         }
-        deadlineMillis = server.nowMillis() + timeoutMillis;
-        if (!server.pauses.isActive()) {
-            server.ackRequests.ask();
+        deadlineMillis = instance.clock.nowMillis() + timeoutMillis;
+        if (!clients.pauses.isActive()) {
+            dataset.ackRequests.ask();
         }
-        server.pauses.begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, false);
+        clients.pauses.begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, false);
         log(INFO, "Waiting for replicas before shutting down.");
-        server.clock.after(CHECK_MILLIS, this::check);
+        instance.clock.after(CHECK_MILLIS, this::check);
     }
 
     /** Returns true if a shutdown is in progress or has completed. */
@@ -149,24 +161,24 @@ public final class Shutdown {
 
     /** Returns the remaining time to wait for replicas, or -1 if no shutdown is waiting. Shown in INFO server. */
     public long millisecondsLeft() {
-        return deadlineMillis == 0 ? -1 : Math.max(0, deadlineMillis - server.nowMillis());
+        return deadlineMillis == 0 ? -1 : Math.max(0, deadlineMillis - instance.clock.nowMillis());
     }
 
     private void check() {
         if (deadlineMillis == 0 || completed) {
             return;
         }
-        if (server.tick() >= deadlineMillis || laggingReplicas().isEmpty()) {
+        if (instance.clock.tick() >= deadlineMillis || laggingReplicas().isEmpty()) {
             finish();
         } else {
-            server.clock.after(CHECK_MILLIS, this::check);
+            instance.clock.after(CHECK_MILLIS, this::check);
         }
     }
 
     private List<ReplicaProgress> laggingReplicas() {
         List<ReplicaProgress> lagging = new ArrayList<>();
-        for (ReplicaProgress replica : server.replication.replicas().values()) {
-            if (replica.ackOffset() != server.changes.offset()) {
+        for (ReplicaProgress replica : dataset.replication.replicas().values()) {
+            if (replica.ackOffset() != dataset.changes.offset()) {
                 lagging.add(replica);
             }
         }
@@ -197,16 +209,16 @@ public final class Shutdown {
     }
 
     private void logReplicaLag() {
-        int all = server.replication.replicas().size();
+        int all = dataset.replication.replicas().size();
         List<ReplicaProgress> lagging = laggingReplicas();
         for (ReplicaProgress replica : lagging) {
             long lagSeconds = replica.status() == ReplicaStatus.ONLINE
-                    ? server.nowMillis() / 1000 - replica.ackMillis() / 1000
+                    ? instance.clock.nowMillis() / 1000 - replica.ackMillis() / 1000
                     : 0;
             log(
                     WARNING,
                     "Lagging replica " + replica.host() + ":" + replica.port() + " reported offset "
-                            + (server.changes.offset() - replica.ackOffset()) + " behind master, lag=" + lagSeconds
+                            + (dataset.changes.offset() - replica.ackOffset()) + " behind master, lag=" + lagSeconds
                             + ", state=" + replica.status().name().toLowerCase(Locale.ROOT) + ".");
         }
         if (all > 0) {
@@ -216,14 +228,14 @@ public final class Shutdown {
 
     /** Writes the final RDB file if one is required. Returns true if the server may exit. */
     private boolean saveIfRequired() {
-        if (server.persistence.isSnapshotInProgress()) {
+        if (dataset.persistence.isSnapshotInProgress()) {
             log(WARNING, "Cancelling the RDB snapshot in progress for the shutdown.");
             saving.cancel();
         }
-        boolean wanted = options.contains(Option.SAVE) || server.persistence.hasSavePoints;
+        boolean wanted = options.contains(Option.SAVE) || dataset.persistence.hasSavePoints;
         // Never save while loading: partial or outdated data must not overwrite a complete file or one received from
         // the master.
-        if (!wanted || options.contains(Option.NOSAVE) || server.persistence.isLoading()) {
+        if (!wanted || options.contains(Option.NOSAVE) || dataset.persistence.isLoading()) {
             saving.finishReceived();
             return true;
         }
@@ -239,12 +251,12 @@ public final class Shutdown {
     private void cancel() {
         deadlineMillis = 0;
         options = Set.of();
-        server.pauses.end(Pauses.Purpose.SHUTDOWN);
+        clients.pauses.end(Pauses.Purpose.SHUTDOWN);
         port.cancelled();
-        for (Session session : new ArrayList<>(server.clients.all())) {
+        for (Session session : new ArrayList<>(clients.registry.all())) {
             if (session.waiting instanceof Waiting) {
                 session.replies().error(FAILED);
-                dispatcher.endWait(session);
+                dispatcher.blocked().endWait(session);
             }
         }
     }

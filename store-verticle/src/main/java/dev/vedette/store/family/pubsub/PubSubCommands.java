@@ -12,10 +12,11 @@ import static dev.vedette.store.command.KeySpec.NOT_KEY;
 import static dev.vedette.store.command.KeySpec.at;
 import static dev.vedette.store.command.KeySpec.range;
 
+import dev.vedette.store.client.PubSub;
+import dev.vedette.store.client.PubSub.Kind;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.command.PubSub.Kind;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Replies;
@@ -27,115 +28,122 @@ import java.util.Set;
 /** Pub/Sub commands: SUBSCRIBE, PUBLISH, PUBSUB and their pattern and shard variants. */
 public final class PubSubCommands {
 
-    public static final List<Command> FAMILY = List.of(
-            command("psubscribe", "Subscribes to all channels whose names match a pattern.")
-                    .since("2.0.0")
-                    .complexity("O(N) for N patterns.")
-                    .group("pubsub")
-                    .arity(-2)
-                    .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
-                    .channels(Command.Channels.ALL_PATTERNS)
-                    .runs(call -> subscribe(call, Kind.PATTERN)),
-            command("publish", "Sends a message to a channel.")
-                    .since("2.0.0")
-                    .complexity("O(N+M) for N subscribers of the channel and M patterns subscribed to by any client.")
-                    .group("pubsub")
-                    .arity(3)
-                    .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE, SENTINEL)
-                    .flagFinder((args, declared) -> isHello(args) ? declared & ~MAY_REPLICATE.bit() : declared)
-                    .channels(Command.Channels.FIRST)
-                    .runs(PubSubCommands::publish),
-            command("pubsub", "Inspects channels and subscriptions. See the subcommands.")
-                    .since("2.8.0")
-                    .complexity("Depends on the subcommand.")
-                    .group("pubsub")
-                    .arity(-2)
-                    .sub(
-                            list("channels", "2.8.0", Kind.CHANNEL, "Lists the channels that have subscribers.")
-                                    .complexity("O(N) for N channels with subscribers."),
-                            Help.of(
-                                            "pubsub",
-                                            "6.2.0",
-                                            "CHANNELS [<pattern>]",
-                                            "    List the channels that have subscribers, optionally filtered by <pattern>.",
-                                            "NUMPAT",
-                                            "    Count the distinct patterns that have subscribers.",
-                                            "NUMSUB [<channel> ...]",
-                                            "    Count the subscribers of each channel, excluding pattern subscribers.",
-                                            "SHARDCHANNELS [<pattern>]",
-                                            "    List shard channels with subscribers.",
-                                            "SHARDNUMSUB [<shardchannel> ...]",
-                                            "    Count the subscribers of shard channels.")
-                                    .group("pubsub"),
-                            command("numpat", "Counts the distinct patterns that have subscribers.")
-                                    .since("2.8.0")
-                                    .complexity("O(1)")
-                                    .group("pubsub")
-                                    .arity(2)
-                                    .flags(PUBSUB, LOADING, STALE)
-                                    .runs(PubSubCommands::countPatterns),
-                            count("numsub", "2.8.0", Kind.CHANNEL, "Counts the subscribers of channels.")
-                                    .complexity("O(N) for N channels given."),
-                            list(
-                                            "shardchannels",
-                                            "7.0.0",
-                                            Kind.SHARD,
-                                            "Lists the shard channels that have subscribers.")
-                                    .complexity("O(N) for N shard channels with subscribers."),
-                            count("shardnumsub", "7.0.0", Kind.SHARD, "Counts the subscribers of shard channels.")
-                                    .complexity("O(N) for N shard channels given.")),
-            command("punsubscribe", "Unsubscribes from patterns.")
-                    .since("2.0.0")
-                    .complexity("O(N) for N patterns.")
-                    .group("pubsub")
-                    .arity(-1)
-                    .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
-                    .runs(call -> unsubscribe(call, Kind.PATTERN)),
-            command("spublish", "Sends a message to a shard channel.")
-                    .since("7.0.0")
-                    .complexity("O(N) for N subscribers of the shard channel.")
-                    .group("pubsub")
-                    .arity(3)
-                    .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
-                    .keys(at(1, NOT_KEY))
-                    .channels(Command.Channels.FIRST)
-                    .runs(PubSubCommands::publishShard),
-            command("ssubscribe", "Subscribes to shard channels.")
-                    .since("7.0.0")
-                    .complexity("O(N) for N shard channels.")
-                    .group("pubsub")
-                    .arity(-2)
-                    .flags(PUBSUB, NOSCRIPT, LOADING, STALE)
-                    .keys(range(1, -1, 1, NOT_KEY))
-                    .channels(Command.Channels.ALL)
-                    .runs(PubSubCommands::subscribeShard),
-            command("subscribe", "Subscribes to channels.")
-                    .since("2.0.0")
-                    .complexity("O(N) for N channels.")
-                    .group("pubsub")
-                    .arity(-2)
-                    .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
-                    .channels(Command.Channels.ALL)
-                    .runs(call -> subscribe(call, Kind.CHANNEL)),
-            command("sunsubscribe", "Unsubscribes from shard channels.")
-                    .since("7.0.0")
-                    .complexity("O(N) for N shard channels.")
-                    .group("pubsub")
-                    .arity(-1)
-                    .flags(PUBSUB, NOSCRIPT, LOADING, STALE)
-                    .keys(range(1, -1, 1, NOT_KEY))
-                    .runs(call -> unsubscribe(call, Kind.SHARD)),
-            command("unsubscribe", "Unsubscribes from channels.")
-                    .since("2.0.0")
-                    .complexity("O(N) for N channels.")
-                    .group("pubsub")
-                    .arity(-1)
-                    .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
-                    .runs(call -> unsubscribe(call, Kind.CHANNEL)));
+    private final PubSub pubSub;
 
-    private PubSubCommands() {}
+    public PubSubCommands(PubSub pubSub) {
+        this.pubSub = pubSub;
+    }
 
-    private static Command list(String name, String since, Kind kind, String summary) {
+    public List<Command> family() {
+        return List.of(
+                command("psubscribe", "Subscribes to all channels whose names match a pattern.")
+                        .since("2.0.0")
+                        .complexity("O(N) for N patterns.")
+                        .group("pubsub")
+                        .arity(-2)
+                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
+                        .channels(Command.Channels.ALL_PATTERNS)
+                        .runs(call -> subscribe(call, Kind.PATTERN)),
+                command("publish", "Sends a message to a channel.")
+                        .since("2.0.0")
+                        .complexity(
+                                "O(N+M) for N subscribers of the channel and M patterns subscribed to by any client.")
+                        .group("pubsub")
+                        .arity(3)
+                        .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE, SENTINEL)
+                        .flagFinder((args, declared) -> isHello(args) ? declared & ~MAY_REPLICATE.bit() : declared)
+                        .channels(Command.Channels.FIRST)
+                        .runs(this::publish),
+                command("pubsub", "Inspects channels and subscriptions. See the subcommands.")
+                        .since("2.8.0")
+                        .complexity("Depends on the subcommand.")
+                        .group("pubsub")
+                        .arity(-2)
+                        .sub(
+                                list("channels", "2.8.0", Kind.CHANNEL, "Lists the channels that have subscribers.")
+                                        .complexity("O(N) for N channels with subscribers."),
+                                Help.of(
+                                                "pubsub",
+                                                "6.2.0",
+                                                "CHANNELS [<pattern>]",
+                                                "    List the channels that have subscribers, optionally filtered by <pattern>.",
+                                                "NUMPAT",
+                                                "    Count the distinct patterns that have subscribers.",
+                                                "NUMSUB [<channel> ...]",
+                                                "    Count the subscribers of each channel, excluding pattern subscribers.",
+                                                "SHARDCHANNELS [<pattern>]",
+                                                "    List shard channels with subscribers.",
+                                                "SHARDNUMSUB [<shardchannel> ...]",
+                                                "    Count the subscribers of shard channels.")
+                                        .group("pubsub"),
+                                command("numpat", "Counts the distinct patterns that have subscribers.")
+                                        .since("2.8.0")
+                                        .complexity("O(1)")
+                                        .group("pubsub")
+                                        .arity(2)
+                                        .flags(PUBSUB, LOADING, STALE)
+                                        .runs(this::countPatterns),
+                                count("numsub", "2.8.0", Kind.CHANNEL, "Counts the subscribers of channels.")
+                                        .complexity("O(N) for N channels given."),
+                                list(
+                                                "shardchannels",
+                                                "7.0.0",
+                                                Kind.SHARD,
+                                                "Lists the shard channels that have subscribers.")
+                                        .complexity("O(N) for N shard channels with subscribers."),
+                                count("shardnumsub", "7.0.0", Kind.SHARD, "Counts the subscribers of shard channels.")
+                                        .complexity("O(N) for N shard channels given.")),
+                command("punsubscribe", "Unsubscribes from patterns.")
+                        .since("2.0.0")
+                        .complexity("O(N) for N patterns.")
+                        .group("pubsub")
+                        .arity(-1)
+                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
+                        .runs(call -> unsubscribe(call, Kind.PATTERN)),
+                command("spublish", "Sends a message to a shard channel.")
+                        .since("7.0.0")
+                        .complexity("O(N) for N subscribers of the shard channel.")
+                        .group("pubsub")
+                        .arity(3)
+                        .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
+                        .keys(at(1, NOT_KEY))
+                        .channels(Command.Channels.FIRST)
+                        .runs(this::publishShard),
+                command("ssubscribe", "Subscribes to shard channels.")
+                        .since("7.0.0")
+                        .complexity("O(N) for N shard channels.")
+                        .group("pubsub")
+                        .arity(-2)
+                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE)
+                        .keys(range(1, -1, 1, NOT_KEY))
+                        .channels(Command.Channels.ALL)
+                        .runs(this::subscribeShard),
+                command("subscribe", "Subscribes to channels.")
+                        .since("2.0.0")
+                        .complexity("O(N) for N channels.")
+                        .group("pubsub")
+                        .arity(-2)
+                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
+                        .channels(Command.Channels.ALL)
+                        .runs(call -> subscribe(call, Kind.CHANNEL)),
+                command("sunsubscribe", "Unsubscribes from shard channels.")
+                        .since("7.0.0")
+                        .complexity("O(N) for N shard channels.")
+                        .group("pubsub")
+                        .arity(-1)
+                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE)
+                        .keys(range(1, -1, 1, NOT_KEY))
+                        .runs(call -> unsubscribe(call, Kind.SHARD)),
+                command("unsubscribe", "Unsubscribes from channels.")
+                        .since("2.0.0")
+                        .complexity("O(N) for N channels.")
+                        .group("pubsub")
+                        .arity(-1)
+                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
+                        .runs(call -> unsubscribe(call, Kind.CHANNEL)));
+    }
+
+    private Command list(String name, String since, Kind kind, String summary) {
         return command(name, summary)
                 .since(since)
                 .group("pubsub")
@@ -144,7 +152,7 @@ public final class PubSubCommands {
                 .runs(call -> listChannels(call, kind));
     }
 
-    private static Command count(String name, String since, Kind kind, String summary) {
+    private Command count(String name, String since, Kind kind, String summary) {
         return command(name, summary)
                 .since(since)
                 .group("pubsub")
@@ -153,13 +161,13 @@ public final class PubSubCommands {
                 .runs(call -> countSubscribers(call, kind));
     }
 
-    private static void subscribe(Call call, Kind kind) {
+    private void subscribe(Call call, Kind kind) {
         for (int i = 1; i < call.argc(); i++) {
-            call.server.pubSub.subscribe(call.session(), kind, call.bytes(i));
+            pubSub.subscribe(call.session(), kind, call.bytes(i));
         }
     }
 
-    private static void subscribeShard(Call call) {
+    private void subscribeShard(Call call) {
         if (call.inTransaction()) {
             call.fail("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client");
             return;
@@ -167,12 +175,12 @@ public final class PubSubCommands {
         subscribe(call, Kind.SHARD);
     }
 
-    private static void unsubscribe(Call call, Kind kind) {
+    private void unsubscribe(Call call, Kind kind) {
         if (call.argc() == 1) {
-            call.server.pubSub.unsubscribeAll(call.session(), kind);
+            pubSub.unsubscribeAll(call.session(), kind);
         }
         for (int i = 1; i < call.argc(); i++) {
-            call.server.pubSub.unsubscribe(call.session(), kind, call.bytes(i));
+            pubSub.unsubscribe(call.session(), kind, call.bytes(i));
         }
     }
 
@@ -186,19 +194,19 @@ public final class PubSubCommands {
         return args.count() > 1 && args.is(1, "__sentinel__:hello");
     }
 
-    private static void publish(Call call) {
+    private void publish(Call call) {
         if (!isHello(call.args())) {
-            call.propagateAlways();
+            call.propagation().force();
         }
-        call.out().integer(call.server.pubSub.publish(call.bytes(1), call.bytes(2)));
+        call.out().integer(pubSub.publish(call.bytes(1), call.bytes(2)));
     }
 
-    private static void publishShard(Call call) {
-        call.propagateAlways();
-        call.out().integer(call.server.pubSub.publishShard(call.bytes(1), call.bytes(2)));
+    private void publishShard(Call call) {
+        call.propagation().force();
+        call.out().integer(pubSub.publishShard(call.bytes(1), call.bytes(2)));
     }
 
-    private static void listChannels(Call call, Kind kind) {
+    private void listChannels(Call call, Kind kind) {
         if (call.argc() > 3) {
             call.fail("ERR unknown subcommand or wrong number of arguments for '"
                     + call.args().text(1) + "'. Try PUBSUB HELP.");
@@ -208,7 +216,7 @@ public final class PubSubCommands {
         Replies out = call.out();
         int mark = out.open();
         int count = 0;
-        for (ByteKey channel : call.server.pubSub.all(kind).keySet()) {
+        for (ByteKey channel : pubSub.all(kind).keySet()) {
             if (pattern == null || Glob.matches(pattern, channel.bytes(), false)) {
                 out.bulk(channel.bytes());
                 count++;
@@ -217,18 +225,18 @@ public final class PubSubCommands {
         out.closeArray(mark, count);
     }
 
-    private static void countSubscribers(Call call, Kind kind) {
+    private void countSubscribers(Call call, Kind kind) {
         Replies out = call.out();
         out.array(2L * (call.argc() - 2));
         for (int i = 2; i < call.argc(); i++) {
             byte[] channel = call.bytes(i);
-            Set<Session> subscribers = call.server.pubSub.all(kind).get(new ByteKey(channel));
+            Set<Session> subscribers = pubSub.all(kind).get(new ByteKey(channel));
             out.bulk(channel);
             out.integer(subscribers == null ? 0 : subscribers.size());
         }
     }
 
-    private static void countPatterns(Call call) {
-        call.out().integer(call.server.pubSub.all(Kind.PATTERN).size());
+    private void countPatterns(Call call) {
+        call.out().integer(pubSub.all(Kind.PATTERN).size());
     }
 }

@@ -23,6 +23,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.role.AckWait;
 import dev.vedette.store.role.AofWait;
 import dev.vedette.store.role.Failover;
@@ -30,6 +31,7 @@ import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.role.TailWait;
 import dev.vedette.store.session.Args;
+import dev.vedette.store.session.ReplicaDetails;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.syntax.Words;
@@ -44,12 +46,22 @@ public final class ReplicationCommands {
     private static final int ANNOUNCED_IP_BYTES_MAX = 255;
     private static final String GROUP = "server";
 
+    private final System.Logger log;
+    private final Dataset dataset;
     private final Roles roles;
     private final Failover failover;
     private final ReplicationOutbox outbox;
     private final AccessControl access;
 
-    public ReplicationCommands(Roles roles, Failover failover, ReplicationOutbox outbox, AccessControl access) {
+    public ReplicationCommands(
+            System.Logger log,
+            Dataset dataset,
+            Roles roles,
+            Failover failover,
+            ReplicationOutbox outbox,
+            AccessControl access) {
+        this.log = log;
+        this.dataset = dataset;
         this.access = access;
         this.roles = roles;
         this.failover = failover;
@@ -85,7 +97,7 @@ public final class ReplicationCommands {
                         .flags(CommandFlag.BLOCKING)
                         .acl(CONNECTION)
                         .tips("request_policy:all_shards", "response_policy:agg_min")
-                        .runs(ReplicationCommands::await),
+                        .runs(this::await),
                 command("waitaof", "Waits until this client's writes are fsynced to the local or replicas' AOF.")
                         .since("7.2.0")
                         .group("generic")
@@ -93,7 +105,7 @@ public final class ReplicationCommands {
                         .flags(CommandFlag.BLOCKING)
                         .acl(CONNECTION)
                         .tips("request_policy:all_shards", "response_policy:agg_min")
-                        .runs(ReplicationCommands::awaitSaved),
+                        .runs(this::awaitSaved),
                 command("psync", "Requests the replication stream from an offset. Sent by replicas.")
                         .since("2.8.0")
                         .group(GROUP)
@@ -129,12 +141,11 @@ public final class ReplicationCommands {
             call.fail("ERR REPLICAOF not allowed while failing over.");
             return;
         }
-        ReplicationState state = call.server.replication;
+        ReplicationState state = dataset.replication;
         if (call.args().is(1, "no") && call.args().is(2, "one")) {
             if (state.isReplica()) {
                 roles.lead();
-                call.server.log.log(
-                        Level.INFO, "MASTER MODE enabled (user request from '" + describe(call.session()) + "')");
+                log.log(Level.INFO, "MASTER MODE enabled (user request from '" + describe(call.session()) + "')");
             }
             call.out().ok();
             return;
@@ -149,30 +160,30 @@ public final class ReplicationCommands {
         }
         String host = call.args().text(1);
         if (state.isReplica() && host.equalsIgnoreCase(state.masterHost()) && state.masterPort() == port) {
-            call.server.log.log(Level.INFO, "Ignoring REPLICAOF: this server is already a replica of that master.");
+            log.log(Level.INFO, "Ignoring REPLICAOF: this server is already a replica of that master.");
             outbox.tell(new ToReplication.AskMasterNow(state.term()));
             call.out().simple("OK Already connected to specified master");
             return;
         }
         roles.follow(host, (int) port, false);
-        call.server.log.log(
+        log.log(
                 Level.INFO,
                 "REPLICAOF " + host + ":" + port + " enabled (user request from '" + describe(call.session()) + "')");
         call.out().ok();
     }
 
     private static String describe(Session session) {
-        return "id=" + session.id() + " addr=" + session.connection().remoteAddress() + " name=" + session.name;
+        return "id=" + session.id() + " addr=" + session.connection().remoteAddress() + " name=" + session.options.name;
     }
 
     private void role(Call call) {
         roles.checkMasterLink();
-        ReplicationState state = call.server.replication;
+        ReplicationState state = dataset.replication;
         Replies out = call.out();
         if (!state.isReplica()) {
             out.array(3);
             out.bulk("master");
-            out.integer(call.server.changes.offset());
+            out.integer(dataset.changes.offset());
             int mark = out.open();
             int online = 0;
             for (ReplicaProgress replica : state.replicas().values()) {
@@ -192,13 +203,13 @@ public final class ReplicationCommands {
         out.bulk(String.valueOf(state.masterHost()));
         out.integer(state.masterPort());
         out.bulk(state.link.name().toLowerCase(Locale.ROOT));
-        out.integer(state.link == LinkState.CONNECTED ? call.server.changes.offset() : -1);
+        out.integer(state.link == LinkState.CONNECTED ? dataset.changes.offset() : -1);
     }
 
     // ------------------------------------------------------------------ waiting for replicas
 
-    private static void await(Call call) {
-        if (call.server.replication.isReplica()) {
+    private void await(Call call) {
+        if (call.onReplica()) {
             call.fail(
                     "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica"
                             + " is configured to be writable (which is not the default) writes to replicas are just local and"
@@ -213,14 +224,14 @@ public final class ReplicationCommands {
         if (call.failed()) {
             return;
         }
-        ReplicationState state = call.server.replication;
+        ReplicationState state = dataset.replication;
         long offset = call.session().writeOffset;
         int reached = state.replicasAt(offset);
         if (reached >= wanted || !call.mayBlock()) {
             call.out().integer(reached);
             return;
         }
-        call.server.ackRequests.ask();
+        dataset.ackRequests.ask();
         call.waitFor(new AckWait(state, offset, wanted, deadline));
     }
 
@@ -237,7 +248,7 @@ public final class ReplicationCommands {
         return timeoutMillis == 0 ? Long.MAX_VALUE : deadline;
     }
 
-    private static void awaitSaved(Call call) {
+    private void awaitSaved(Call call) {
         long own = call.integerArg(1, 0, 1, "ERR value is out of range, must be between 0 and 1");
         if (call.failed()) {
             return;
@@ -250,27 +261,22 @@ public final class ReplicationCommands {
         if (call.failed()) {
             return;
         }
-        if (call.server.replication.isReplica()) {
+        if (call.onReplica()) {
             call.fail("ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are"
                     + " just local and are not propagated.");
             return;
         }
-        if (own > 0 && !call.server.appendOnly.enabled) {
+        if (own > 0 && !dataset.appendOnly.enabled) {
             call.fail(AofWait.NO_FILE);
             return;
         }
         AofWait wait = new AofWait(
-                call.server.appendOnly,
-                call.server.replication,
-                call.session().writeOffset,
-                own > 0,
-                replicas,
-                deadline);
+                dataset.appendOnly, dataset.replication, call.session().writeOffset, own > 0, replicas, deadline);
         if (wait.isMet() || !call.mayBlock()) {
             wait.answer(call.out());
             return;
         }
-        call.server.ackRequests.ask();
+        dataset.ackRequests.ask();
         wait.begin();
         call.waitFor(wait);
     }
@@ -283,7 +289,7 @@ public final class ReplicationCommands {
         }
         long offset = call.integerArg(2);
         if (call.failed()) {
-            call.server.log.log(
+            log.log(
                     Level.WARNING,
                     "Replica " + host(call.session()) + ":" + port(call.session())
                             + " asks for synchronization but with a wrong offset");
@@ -302,8 +308,8 @@ public final class ReplicationCommands {
     }
 
     private boolean promoteForFailover(Call call, String replid) {
-        ReplicationState state = call.server.replication;
-        call.server.log.log(Level.WARNING, "Failover request received for replid " + replid + ".");
+        ReplicationState state = dataset.replication;
+        log.log(Level.WARNING, "Failover request received for replid " + replid + ".");
         if (!state.isReplica()) {
             call.fail("ERR PSYNC FAILOVER can't be sent to a master.");
             return false;
@@ -313,8 +319,7 @@ public final class ReplicationCommands {
             return false;
         }
         roles.lead();
-        call.server.log.log(
-                Level.INFO, "MASTER MODE enabled (failover request from '" + describe(call.session()) + "')");
+        log.log(Level.INFO, "MASTER MODE enabled (failover request from '" + describe(call.session()) + "')");
         return true;
     }
 
@@ -327,7 +332,7 @@ public final class ReplicationCommands {
             call.fail("NOMASTERLINK Can't SYNC while failing over");
             return;
         }
-        if (call.server.replication.isReplica() && call.server.replication.link != LinkState.CONNECTED) {
+        if (call.onReplica() && dataset.replication.link != LinkState.CONNECTED) {
             call.fail("NOMASTERLINK Can't SYNC while not connected with my master");
             return;
         }
@@ -350,7 +355,7 @@ public final class ReplicationCommands {
             return;
         }
         session.kind = Session.Kind.REPLICA;
-        Session.ReplicaDetails details = session.replica;
+        ReplicaDetails details = session.replica;
         outbox.tell(new ToReplication.ReplicaLink(
                 session.id(),
                 handed.socket(),
@@ -382,7 +387,7 @@ public final class ReplicationCommands {
             tail(call);
             return;
         }
-        Session.ReplicaDetails details = call.session().replica;
+        ReplicaDetails details = call.session().replica;
         for (int i = 1; i < call.argc(); i += 2) {
             if (call.args().is(i, "ack")) {
                 return; // the client is not a replica yet; ACK never gets a reply
@@ -411,10 +416,10 @@ public final class ReplicationCommands {
             return;
         }
         // The reply exposes all recent writes, so require the same permission as PSYNC.
-        Command psync = call.server.commands.get("psync");
+        Command psync = call.commands().get("psync");
         if (psync == null || !access.permits(call.session(), psync, Args.of("PSYNC", "?", "-1"))) {
             call.fail("NOPERM REPLCONF TAIL needs the permission to run PSYNC");
-        } else if (!call.mayBlock() || !call.server.replication.isReplica()) {
+        } else if (!call.mayBlock() || !call.onReplica()) {
             call.fail("ERR REPLCONF TAIL is only allowed on a replica and outside a transaction");
         } else {
             call.waitFor(new TailWait());
@@ -423,7 +428,7 @@ public final class ReplicationCommands {
         }
     }
 
-    private static @Nullable String option(Call call, int i, Session.ReplicaDetails details) {
+    private static @Nullable String option(Call call, int i, ReplicaDetails details) {
         String value = call.args().text(i + 1);
         switch (call.args().text(i).toLowerCase(Locale.ROOT)) {
             case "listening-port" -> {
@@ -518,7 +523,7 @@ public final class ReplicationCommands {
     }
 
     private @Nullable String refusal(Call call, @Nullable String host, int port, long timeoutMillis, boolean force) {
-        ReplicationState state = call.server.replication;
+        ReplicationState state = dataset.replication;
         if (failover.isInProgress()) {
             return "ERR FAILOVER already in progress.";
         }

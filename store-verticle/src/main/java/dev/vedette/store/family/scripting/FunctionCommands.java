@@ -16,8 +16,10 @@ import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
+import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.syntax.Glob;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormatException;
@@ -35,9 +37,13 @@ public final class FunctionCommands {
     private static final String SHARDS = "request_policy:all_shards";
     private static final String ALL_SUCCEEDED = "response_policy:all_succeeded";
 
+    private final ServerConfig config;
+    private final PersistenceState persistence;
     private final Scripting scripting;
 
-    public FunctionCommands(Scripting scripting) {
+    public FunctionCommands(ServerConfig config, PersistenceState persistence, Scripting scripting) {
+        this.config = config;
+        this.persistence = persistence;
         this.scripting = scripting;
     }
 
@@ -71,7 +77,7 @@ public final class FunctionCommands {
                                         .complexity("O(N) for N functions.")
                                         .arity(2)
                                         .flags(NOSCRIPT)
-                                        .runs(FunctionCommands::dump),
+                                        .runs(this::dump),
                                 subcommand("flush", "Removes all libraries.")
                                         .complexity("O(N) for N deleted functions.")
                                         .arity(-2)
@@ -311,9 +317,9 @@ public final class FunctionCommands {
 
     // ------------------------------------------------------------------ dumps
 
-    private static void dump(Call call) {
-        List<byte[]> sources = call.server.persistence.functionLibraries;
-        boolean compression = call.server.config.getBool("rdbcompression");
+    private void dump(Call call) {
+        List<byte[]> sources = persistence.functionLibraries;
+        boolean compression = config.getBool("rdbcompression");
         call.out().bulk(DumpPayload.write(compression, out -> {
             for (byte[] source : sources) {
                 out.function(source);
@@ -353,10 +359,10 @@ public final class FunctionCommands {
     }
 
     /** Returns the library sources in a FUNCTION DUMP payload. If it is invalid, fails the call and returns null. */
-    private static @Nullable List<byte[]> sources(Call call) {
+    private @Nullable List<byte[]> sources(Call call) {
         List<byte[]> sources = new ArrayList<>();
         try {
-            DumpPayload.readFunctions(call.bytes(2), !call.server.persistence.skipChecksumValidation, sources::add);
+            DumpPayload.readFunctions(call.bytes(2), !persistence.skipChecksumValidation, sources::add);
             return sources;
         } catch (RdbFormatException bad) {
             switch (bad.kind()) {

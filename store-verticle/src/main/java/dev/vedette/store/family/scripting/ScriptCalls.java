@@ -2,26 +2,33 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.instance.Clock;
+import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.ServerStats;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the commands that scripts call, in one socketless session shared by all scripts. */
 final class ScriptCalls {
 
-    private final ServerState server;
+    private final Keyspace keyspace;
+    private final ServerStats stats;
+    private final CommandTable commands;
     private final Session session;
     /** Set by DEBUG SET-DISABLE-DENY-SCRIPTS: scripts may call noscript commands. */
     boolean allAllowed;
 
-    ScriptCalls(ServerState server) {
-        this.server = server;
-        this.session = new Session(0, new NoConnection(), server.startMillis);
+    ScriptCalls(Clock clock, Keyspace keyspace, ServerStats stats, CommandTable commands) {
+        this.keyspace = keyspace;
+        this.stats = stats;
+        this.commands = commands;
+        this.session = new Session(0, new NoConnection(), clock.startMillis());
         session.authenticated = true;
     }
 
@@ -52,10 +59,10 @@ final class ScriptCalls {
      * @return whether the reply is an error
      */
     boolean call(ScriptRun run, Dispatcher dispatcher, Args args, long thread) {
-        Command command = server.commands.resolve(args);
+        Command command = commands.resolve(args);
         String refusal = refusal(run, dispatcher, command, args);
         if (refusal != null) {
-            server.stats.countError(refusal);
+            stats.countError(refusal);
             if (command != null) {
                 command.stats.rejected++;
             }
@@ -66,10 +73,10 @@ final class ScriptCalls {
             throw new IllegalStateException("an unknown command was not refused");
         }
         run.wrote |= command.has(CommandFlag.WRITE);
-        server.keyspace.setNowMillis(run.clockMillis); // a command before may have read the clock
-        dispatcher.executeForScript(session, command, args);
+        keyspace.setNowMillis(run.clockMillis); // a command before may have read the clock
+        dispatcher.runner().executeForScript(session, command, args);
         if (run.caller.tracking != null && command.has(CommandFlag.READONLY)) {
-            server.tracking.hasRead(run.caller, run.command, run.args);
+            dispatcher.runner().trackKeys(run.caller, run.command, run.args);
         }
         Replies replies = session.replies();
         boolean failed = replies.buffer()[0] == '-';

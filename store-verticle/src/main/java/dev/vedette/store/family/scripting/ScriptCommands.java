@@ -174,7 +174,7 @@ public final class ScriptCommands {
      * refused.
      */
     private static boolean refusesToDebug(Call call) {
-        if (!call.session().debugsScripts) {
+        if (!call.session().options.debugsScripts) {
             return false;
         }
         if (call.mayBlock()) {
@@ -273,11 +273,11 @@ public final class ScriptCommands {
         } else if (call.argc() == 4 && !call.args().is(3, "lua")) {
             call.fail("ERR No scripting engine found with name '" + call.args().text(3) + "' to enable debug");
         } else if (call.args().is(2, "no")) {
-            call.session().debugsScripts = false;
+            call.session().options.debugsScripts = false;
             call.out().ok();
         } else if (call.args().is(2, "yes") || call.args().is(2, "sync")) {
             // redis-cli --ldb ignores this reply and sends the script anyway.
-            call.session().debugsScripts = true;
+            call.session().options.debugsScripts = true;
             call.fail("ERR this server has no debugger: scripts are refused on this connection until SCRIPT DEBUG NO");
         } else {
             call.fail("ERR Use SCRIPT DEBUG YES/SYNC/NO");

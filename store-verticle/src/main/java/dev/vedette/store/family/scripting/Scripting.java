@@ -2,16 +2,19 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Scripts;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.lua.Lua;
 import dev.vedette.store.lua.LuaState.Outcome;
 import dev.vedette.store.lua.LuaUnavailableException;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.ServerStats;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -41,7 +44,10 @@ public final class Scripting implements Scripts {
     private static final String BUSY_EVAL = BUSY + "SCRIPT KILL or SHUTDOWN NOSAVE.";
     private static final String BUSY_FUNCTION = BUSY + "FUNCTION KILL or SHUTDOWN NOSAVE.";
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ServerStats stats;
+    private final CommandTable commands;
     private final String reportedVersion;
     private @Nullable Libraries libraries;
     private @Nullable ScriptCalls calls;
@@ -60,9 +66,12 @@ public final class Scripting implements Scripts {
     private @Nullable Dispatcher dispatcher;
     private final List<Runnable> afterwards = new ArrayList<>();
 
-    public Scripting(ServerState server) {
-        this.server = server;
-        this.reportedVersion = server.config.getString(RedisVersion.DIRECTIVE);
+    public Scripting(Instance instance, Dataset dataset, ServerStats stats, CommandTable commands) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.stats = stats;
+        this.commands = commands;
+        this.reportedVersion = instance.config.getString(RedisVersion.DIRECTIVE);
     }
 
     // ------------------------------------------------------------------ for the rest of the server
@@ -85,9 +94,9 @@ public final class Scripting implements Scripts {
 
     @Override
     public void whenReady(Runnable task) {
-        if (!isReady() && server.settings.busyReplyThresholdMillis > 0) {
+        if (!isReady() && instance.settings.busyReplyThresholdMillis > 0) {
             // Other clients' commands may overtake the waiting script only until they would have received BUSY.
-            server.clock.after(server.settings.busyReplyThresholdMillis, sandboxes()::createNow);
+            instance.clock.after(instance.settings.busyReplyThresholdMillis, sandboxes()::createNow);
         }
         sandboxes().whenReady(task);
     }
@@ -173,7 +182,7 @@ public final class Scripting implements Scripts {
     /** Returns the total size of the libraries' sources. */
     public long functionBytes() {
         long bytes = 0;
-        for (byte[] source : server.persistence.functionLibraries) {
+        for (byte[] source : dataset.persistence.functionLibraries) {
             bytes += source.length;
         }
         return bytes;
@@ -194,7 +203,7 @@ public final class Scripting implements Scripts {
             libraries().restore(sources, replace ? Libraries.Policy.REPLACE : Libraries.Policy.APPEND);
             return true;
         } catch (Library.BadLibraryException bad) {
-            server.log.log(Level.WARNING, "Failed creating function library: " + bad.getMessage());
+            instance.log.log(Level.WARNING, "Failed creating function library: " + bad.getMessage());
             return false;
         }
     }
@@ -215,7 +224,7 @@ public final class Scripting implements Scripts {
     Libraries libraries() {
         Libraries present = libraries;
         if (present == null) {
-            present = new Libraries(this, sandboxes(), server.persistence);
+            present = new Libraries(this, sandboxes(), dataset.persistence);
             libraries = present;
         }
         return present;
@@ -249,7 +258,7 @@ public final class Scripting implements Scripts {
     }
 
     boolean isReplicated() {
-        return server.replication.streamKept;
+        return dataset.replication.streamKept;
     }
 
     String reportedVersion() {
@@ -257,13 +266,13 @@ public final class Scripting implements Scripts {
     }
 
     System.Logger log() {
-        return server.log;
+        return instance.log;
     }
 
     private ScriptCalls calls() {
         ScriptCalls present = calls;
         if (present == null) {
-            present = new ScriptCalls(server);
+            present = new ScriptCalls(instance.clock, dataset.keyspace, stats, commands);
             calls = present;
         }
         return present;
@@ -287,7 +296,7 @@ public final class Scripting implements Scripts {
 
     @Nullable
     Command find(Args args) {
-        return server.commands.resolve(args);
+        return commands.resolve(args);
     }
 
     boolean permits(Session caller, Command command, Args args) {
@@ -375,7 +384,7 @@ public final class Scripting implements Scripts {
     }
 
     private void run(Call call, Script script, Sandbox sandbox, boolean isEval, boolean readOnly, int keys) {
-        call.propagateNothing();
+        call.propagation().suppress();
         if (current != null) {
             call.fail("ERR a script cannot run another");
             return;
@@ -393,7 +402,7 @@ public final class Scripting implements Scripts {
                 call.args(),
                 isEval,
                 readOnly || script.has(ScriptFlag.NO_WRITES),
-                server.settings.busyReplyThresholdMillis,
+                instance.settings.busyReplyThresholdMillis,
                 call.nowMillis(),
                 this::serveOthers);
         dispatcher = call.dispatcher();
@@ -450,7 +459,7 @@ public final class Scripting implements Scripts {
     private void serveOthers(ScriptRun run) {
         if (!run.isSlow) {
             run.isSlow = true;
-            server.log.log(
+            instance.log.log(
                     Level.WARNING,
                     "Slow script detected: still in execution after " + run.elapsedMillis()
                             + " milliseconds. You can try killing the script using the "
@@ -461,13 +470,13 @@ public final class Scripting implements Scripts {
             return;
         }
         busy = true;
-        server.changes.hold(true);
+        dataset.changes.hold(true);
         try {
-            dispatcher().runNested(turn);
+            dispatcher().runner().runNested(turn);
         } finally {
             busy = false;
-            server.changes.hold(false);
-            server.keyspace.setNowMillis(run.clockMillis);
+            dataset.changes.hold(false);
+            dataset.keyspace.setNowMillis(run.clockMillis);
         }
     }
 
@@ -516,7 +525,7 @@ public final class Scripting implements Scripts {
             return busyError();
         }
         run.killed = true;
-        server.log.log(Level.WARNING, "Lua script killed by user with SCRIPT KILL.");
+        instance.log.log(Level.WARNING, "Lua script killed by user with SCRIPT KILL.");
         return null;
     }
 }

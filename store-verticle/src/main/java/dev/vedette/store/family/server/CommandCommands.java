@@ -115,7 +115,7 @@ public final class CommandCommands {
     // ------------------------------------------------------------------ COUNT and LIST
 
     private static void count(Call call) {
-        call.out().integer(call.server.commands.all().size());
+        call.out().integer(call.commands().all().size());
     }
 
     private static void list(Call call) {
@@ -125,7 +125,7 @@ public final class CommandCommands {
             return;
         }
         List<String> names = new ArrayList<>();
-        for (Command command : call.server.commands.all()) {
+        for (Command command : call.commands().all()) {
             if (filter.test(command)) {
                 names.add(command.fullName());
             }
@@ -164,7 +164,7 @@ public final class CommandCommands {
     // ------------------------------------------------------------------ INFO
 
     private static void all(Call call) {
-        Collection<Command> commands = call.server.commands.all();
+        Collection<Command> commands = call.commands().all();
         call.out().array(commands.size());
         commands.forEach(command -> info(call.out(), command));
     }
@@ -176,7 +176,7 @@ public final class CommandCommands {
         }
         call.out().array(call.argc() - 2);
         for (int i = 2; i < call.argc(); i++) {
-            Command command = call.server.commands.get(call.args().text(i));
+            Command command = call.commands().get(call.args().text(i));
             if (command == null) {
                 call.out().nil();
             } else {
@@ -323,10 +323,10 @@ public final class CommandCommands {
     private static void docs(Call call) {
         List<Command> commands = new ArrayList<>();
         if (call.argc() == 2) {
-            commands.addAll(call.server.commands.all());
+            commands.addAll(call.commands().all());
         }
         for (int i = 2; i < call.argc(); i++) {
-            Command command = call.server.commands.get(call.args().text(i));
+            Command command = call.commands().get(call.args().text(i));
             if (command != null) {
                 commands.add(command);
             }
@@ -470,7 +470,7 @@ public final class CommandCommands {
     }
 
     private static @Nullable Command lookUp(Call call, Args inner) {
-        Command command = call.server.commands.find(inner);
+        Command command = call.commands().find(inner);
         if (command == null || command.subcommands().isEmpty() || inner.count() == 1) {
             return command;
         }

@@ -14,7 +14,10 @@ import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.Directive;
 import dev.vedette.store.config.Directives;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.instance.Endpoints;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Args;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,10 +30,16 @@ public final class ConfigCommands {
 
     private static final CommandFlag[] FLAGS = {ADMIN, NOSCRIPT, LOADING, STALE};
 
+    private final Instance instance;
+    private final Dataset dataset;
+    private final Endpoints endpoints;
     private final Users users;
 
     /** Creates the commands. {@code users} supplies the user directives for CONFIG REWRITE. */
-    public ConfigCommands(Users users) {
+    public ConfigCommands(Instance instance, Dataset dataset, Endpoints endpoints, Users users) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.endpoints = endpoints;
         this.users = users;
     }
 
@@ -48,7 +57,7 @@ public final class ConfigCommands {
                                 .group("server")
                                 .arity(-3)
                                 .flags(FLAGS)
-                                .runs(ConfigCommands::get),
+                                .runs(this::get),
                         command("set", "Changes one or more directives atomically.")
                                 .since("2.0.0")
                                 .complexity("O(N) for N directives given.")
@@ -57,13 +66,13 @@ public final class ConfigCommands {
                                 .flags(FLAGS)
                                 .tips("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .secrets(ConfigCommands::isSecret)
-                                .runs(ConfigCommands::set),
+                                .runs(this::set),
                         command("resetstat", "Resets the statistics shown by INFO.")
                                 .since("2.0.0")
                                 .group("server")
                                 .arity(2)
                                 .flags(FLAGS)
-                                .runs(ConfigCommands::resetStat),
+                                .runs(this::resetStat),
                         command("rewrite", "Writes the current settings to the configuration file.")
                                 .since("2.8.0")
                                 .group("server")
@@ -97,8 +106,8 @@ public final class ConfigCommands {
         return words;
     }
 
-    private static void get(Call call) {
-        Map<String, String> found = call.server.config.get(words(call));
+    private void get(Call call) {
+        Map<String, String> found = instance.config.get(words(call));
         call.out().map(found.size());
         found.forEach((name, value) -> {
             call.out().bulk(name.getBytes(StandardCharsets.ISO_8859_1));
@@ -115,16 +124,15 @@ public final class ConfigCommands {
         return directive != null && directive.is(Directive.Trait.SENSITIVE);
     }
 
-    private static void set(Call call) {
+    private void set(Call call) {
         if (call.argc() % 2 != 0) {
             call.fail("ERR syntax error");
             return;
         }
-        String refusal =
-                call.server.config.set(words(call), call.session().isLocal(), call.server.persistence.isLoading());
+        String refusal = instance.config.set(words(call), call.session().isLocal(), dataset.persistence.isLoading());
         if (refusal != null) {
             call.fail(refusal);
-        } else if (call.server.listening.isComplete() || !call.mayBlock()) {
+        } else if (endpoints.listening.isComplete() || !call.mayBlock()) {
             call.out().ok();
         } else {
             replyWhenListening(call);
@@ -132,37 +140,37 @@ public final class ConfigCommands {
     }
 
     /** Delays the reply until the new address is bound, because the client may connect to it immediately. */
-    private static void replyWhenListening(Call call) {
+    private void replyWhenListening(Call call) {
         PendingReply reply = new PendingReply(call);
-        call.server.listening.onComplete(moved -> reply.complete(
+        endpoints.listening.onComplete(moved -> reply.complete(
                 moved.succeeded()
                         ? null
                         : "ERR CONFIG SET failed - " + moved.cause().getMessage()));
     }
 
-    private static void resetStat(Call call) {
-        call.server.stats.reset();
-        call.server.replication.resetCounts();
-        call.server.persistence.saves = 0;
-        call.server.appendOnly.rewrites = 0;
-        for (Command command : call.server.commands.allRunnable()) {
+    private void resetStat(Call call) {
+        call.stats().reset();
+        dataset.replication.resetCounts();
+        dataset.persistence.saves = 0;
+        dataset.appendOnly.rewrites = 0;
+        for (Command command : call.commands().allRunnable()) {
             command.stats.reset();
         }
         call.out().ok();
     }
 
     private void rewrite(Call call) {
-        if (call.server.config.file() == null) {
+        if (instance.config.file() == null) {
             call.fail("ERR The server is running without a config file");
             return;
         }
         try {
-            ConfigRewriter.rewrite(call.server.config, users.describeForRewrite());
-            call.server.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE executed with success.");
+            ConfigRewriter.rewrite(instance.config, users.describeForRewrite());
+            instance.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE executed with success.");
             call.out().ok();
         } catch (IOException e) {
             String reason = ConfigRewriter.reason(e);
-            call.server.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE failed: " + reason);
+            instance.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE failed: " + reason);
             call.fail("ERR Rewriting config file: " + reason);
         }
     }

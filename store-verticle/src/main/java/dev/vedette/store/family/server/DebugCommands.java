@@ -8,15 +8,18 @@ import static dev.vedette.store.command.CommandFlag.PROTECTED;
 import static dev.vedette.store.command.CommandFlag.STALE;
 
 import dev.vedette.store.appendonly.AppendOnlyFile;
+import dev.vedette.store.client.Watches;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.persistence.Reload;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Access;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.Value;
@@ -92,43 +95,15 @@ public final class DebugCommands {
     /** A subcommand and its allowed argument count, which includes DEBUG and the subcommand's name. */
     private record Sub(int argcMin, int argcMax, Command.Handler handler) {}
 
-    /** The subcommands that need no state beyond the call. */
-    private static final Map<String, Sub> SUBCOMMANDS = new HashMap<>();
-
-    private static void sub(String name, int argcMin, int argcMax, Command.Handler handler) {
-        SUBCOMMANDS.put(name, new Sub(argcMin, argcMax, handler));
-    }
-
-    static {
-        int any = Integer.MAX_VALUE;
-        sub("help", 2, 2, call -> Help.write(call.out(), "debug", HELP));
-        sub("digest", 2, 2, call -> call.out().simple(DatasetDigest.of(call.server.keyspace)));
-        sub("digest-value", 2, any, DebugCommands::digestValue);
-        sub("error", 3, 3, DebugCommands::error);
-        sub("htstats", 3, 3, DebugCommands::tableStats);
-        sub("htstats-key", 3, 3, DebugCommands::valueStats);
-        sub("listpack", 3, 3, DebugCommands::listpack);
-        sub("log", 3, 3, DebugCommands::log);
-        sub("object", 3, 3, DebugCommands::object);
-        sub("panic", 2, any, call -> crash(call, "DEBUG PANIC"));
-        sub("assert", 2, any, call -> crash(call, "DEBUG ASSERT"));
-        sub("segfault", 2, any, call -> crash(call, "crashed by signal: 11, DEBUG SEGFAULT"));
-        sub("populate", 3, 5, DebugCommands::populate);
-        sub("protocol", 3, 3, DebugCommands::protocol);
-        sub("quicklist", 3, 4, DebugCommands::quicklist);
-        sub("quicklist-packed-threshold", 3, 3, call -> call.out().ok());
-        sub("replicate", 3, any, DebugCommands::replicate);
-        sub("replybuffer", 4, 4, call -> call.out().ok());
-        sub("set-active-expire", 3, 3, DebugCommands::setActiveExpire);
-        sub("set-skip-checksum-validation", 3, 3, DebugCommands::setSkipChecksumValidation);
-        sub("sleep", 3, 3, DebugCommands::sleep);
-        sub("stringmatch-len", 4, 4, DebugCommands::stringMatch);
-        sub("structsize", 2, 2, DebugCommands::structSize);
-    }
-
-    private final Map<String, Sub> subcommands = new HashMap<>(SUBCOMMANDS);
+    private final Instance instance;
+    private final Dataset dataset;
+    private final Watches watches;
+    private final Map<String, Sub> subcommands = new HashMap<>();
 
     public DebugCommands(
+            Instance instance,
+            Dataset dataset,
+            Watches watches,
             Reload reload,
             Command.Handler fileReload,
             AppendOnlyFile appendOnly,
@@ -136,22 +111,52 @@ public final class DebugCommands {
             Scripting scripting,
             Users users,
             ReplicationOutbox outbox) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.watches = watches;
         int any = Integer.MAX_VALUE;
-        subcommands.put("reload", new Sub(2, any, reload::run));
-        subcommands.put("loadaof", new Sub(2, 2, fileReload));
-        subcommands.put("aof-flush-sleep", new Sub(3, 3, call -> {
+        sub("help", 2, 2, call -> Help.write(call.out(), "debug", HELP));
+        sub("digest", 2, 2, call -> call.out().simple(DatasetDigest.of(call.keyspace())));
+        sub("digest-value", 2, any, DebugCommands::digestValue);
+        sub("error", 3, 3, DebugCommands::error);
+        sub("htstats", 3, 3, DebugCommands::tableStats);
+        sub("htstats-key", 3, 3, DebugCommands::valueStats);
+        sub("listpack", 3, 3, this::listpack);
+        sub("log", 3, 3, this::log);
+        sub("object", 3, 3, DebugCommands::object);
+        sub("panic", 2, any, call -> crash(call, "DEBUG PANIC"));
+        sub("assert", 2, any, call -> crash(call, "DEBUG ASSERT"));
+        sub("segfault", 2, any, call -> crash(call, "crashed by signal: 11, DEBUG SEGFAULT"));
+        sub("populate", 3, 5, this::populate);
+        sub("protocol", 3, 3, DebugCommands::protocol);
+        sub("quicklist", 3, 4, this::quicklist);
+        sub("quicklist-packed-threshold", 3, 3, call -> call.out().ok());
+        sub("replicate", 3, any, DebugCommands::replicate);
+        sub("replybuffer", 4, 4, call -> call.out().ok());
+        sub("set-active-expire", 3, 3, DebugCommands::setActiveExpire);
+        sub("set-skip-checksum-validation", 3, 3, this::setSkipChecksumValidation);
+        sub("sleep", 3, 3, DebugCommands::sleep);
+        sub("stringmatch-len", 4, 4, DebugCommands::stringMatch);
+        sub("structsize", 2, 2, DebugCommands::structSize);
+        sub("reload", 2, any, reload::run);
+        sub("loadaof", 2, 2, fileReload);
+        sub("aof-flush-sleep", 3, 3, call -> {
             appendOnly.delayWrites(call.integerArg(2));
             if (!call.failed()) {
                 call.out().ok();
             }
-        }));
-        subcommands.put("pause-cron", new Sub(3, 3, shutdown::pauseSignals));
-        subcommands.put("set-disable-deny-scripts", new Sub(3, 3, call -> {
+        });
+        sub("pause-cron", 3, 3, shutdown::pauseSignals);
+        sub("set-disable-deny-scripts", 3, 3, call -> {
             scripting.allowAll(!call.args().is(2, "0"));
             call.out().ok();
-        }));
-        subcommands.put("config-rewrite-force-all", new Sub(2, 2, call -> rewriteConfig(call, users)));
-        subcommands.put("change-repl-id", new Sub(2, 2, call -> changeReplicationId(call, outbox)));
+        });
+        sub("config-rewrite-force-all", 2, 2, call -> rewriteConfig(call, users));
+        sub("change-repl-id", 2, 2, call -> changeReplicationId(call, outbox));
+    }
+
+    private void sub(String name, int argcMin, int argcMax, Command.Handler handler) {
+        subcommands.put(name, new Sub(argcMin, argcMax, handler));
     }
 
     /** Returns the command declarations. */
@@ -190,7 +195,7 @@ public final class DebugCommands {
         }
     }
 
-    private static void populate(Call call) {
+    private void populate(Call call) {
         long count = call.integerArg(2, 0, Long.MAX_VALUE, Errors.MUST_BE_POSITIVE);
         long size = call.argc() == 5 && !call.failed()
                 ? call.integerArg(4, 0, Integer.MAX_VALUE, Errors.MUST_BE_POSITIVE)
@@ -205,7 +210,7 @@ public final class DebugCommands {
                 byte[] value = ("value:" + i).getBytes(StandardCharsets.US_ASCII);
                 byte[] sized = size == 0 ? value : Arrays.copyOf(value, (int) size);
                 call.db().setString(key, 0, key.length, sized, 0, sized.length, -1);
-                call.server.watches.touched(call.db(), key);
+                watches.touched(call.db(), key);
             }
         }
         call.out().ok();
@@ -230,8 +235,8 @@ public final class DebugCommands {
         if (Entries.value(entry) instanceof ListValue list) {
             text.append(" ql_nodes:").append(list.chunks());
             text.append(" ql_avg_node:").append(ReadableNumbers.fixed((double) list.size() / list.chunks(), 2));
-            text.append(" ql_listpack_max:").append(call.server.settings.listMaxListpackSize);
-            text.append(" ql_compressed:").append(call.server.settings.listCompressDepth != 0 ? 1 : 0);
+            text.append(" ql_listpack_max:").append(call.settings().listMaxListpackSize);
+            text.append(" ql_compressed:").append(call.settings().listCompressDepth != 0 ? 1 : 0);
             text.append(" ql_uncompressed_size:").append(list.chunkBytes());
         }
         call.out().simple(text.toString());
@@ -247,7 +252,7 @@ public final class DebugCommands {
         return entry;
     }
 
-    private static void listpack(Call call) {
+    private void listpack(Call call) {
         Object entry = entry(call);
         if (entry == null) {
             return;
@@ -260,7 +265,7 @@ public final class DebugCommands {
         call.out().simple("Listpack structure printed on stdout");
     }
 
-    private static void quicklist(Call call) {
+    private void quicklist(Call call) {
         Object entry = entry(call);
         if (entry == null) {
             return;
@@ -273,9 +278,9 @@ public final class DebugCommands {
         call.out().simple("Quicklist structure printed on stdout");
     }
 
-    private static void logValue(Call call, Object entry) {
+    private void logValue(Call call, Object entry) {
         Value value = Entries.value(entry);
-        call.server.log.log(
+        instance.log.log(
                 System.Logger.Level.INFO,
                 "DEBUG: " + Entries.encoding(entry) + " of " + (value == null ? 1 : value.size()) + " elements, about "
                         + Entries.memoryBytes(entry) + " bytes");
@@ -288,7 +293,7 @@ public final class DebugCommands {
         if (call.failed()) {
             return;
         }
-        if (number < 0 || number >= call.server.keyspace.databaseCount()) {
+        if (number < 0 || number >= call.keyspace().databaseCount()) {
             call.fail("ERR Out of range database");
             return;
         }
@@ -317,29 +322,28 @@ public final class DebugCommands {
 
     // ------------------------------------------------------------------ server
 
-    private static void changeReplicationId(Call call, ReplicationOutbox outbox) {
-        call.server.log.log(
-                System.Logger.Level.WARNING, "Changing replication IDs after receiving DEBUG change-repl-id");
-        call.server.replication.renew();
+    private void changeReplicationId(Call call, ReplicationOutbox outbox) {
+        instance.log.log(System.Logger.Level.WARNING, "Changing replication IDs after receiving DEBUG change-repl-id");
+        dataset.replication.renew();
         outbox.sendIdentity(true, false);
         call.out().ok();
     }
 
-    private static void rewriteConfig(Call call, Users users) {
-        if (call.server.config.file() == null) {
+    private void rewriteConfig(Call call, Users users) {
+        if (instance.config.file() == null) {
             call.fail("ERR CONFIG-REWRITE-FORCE-ALL failed: No such file or directory");
             return;
         }
         try {
-            ConfigRewriter.rewriteAll(call.server.config, users.describeForRewrite());
+            ConfigRewriter.rewriteAll(instance.config, users.describeForRewrite());
             call.out().ok();
         } catch (java.io.IOException e) {
             call.fail("ERR CONFIG-REWRITE-FORCE-ALL failed: " + ConfigRewriter.reason(e));
         }
     }
 
-    private static void log(Call call) {
-        call.server.log.log(
+    private void log(Call call) {
+        instance.log.log(
                 System.Logger.Level.WARNING, "DEBUG LOG: " + call.args().text(2));
         call.out().ok();
     }
@@ -349,17 +353,17 @@ public final class DebugCommands {
         for (int i = 2; i < call.argc(); i++) {
             words[i - 2] = call.bytes(i);
         }
-        call.propagate(words);
+        call.propagation().command(words);
         call.out().ok();
     }
 
     private static void setActiveExpire(Call call) {
-        call.server.settings.activeExpire = !call.args().is(2, "0");
+        call.settings().activeExpire = !call.args().is(2, "0");
         call.out().ok();
     }
 
-    private static void setSkipChecksumValidation(Call call) {
-        call.server.persistence.skipChecksumValidation = !call.args().is(2, "0");
+    private void setSkipChecksumValidation(Call call) {
+        dataset.persistence.skipChecksumValidation = !call.args().is(2, "0");
         call.out().ok();
     }
 
@@ -375,8 +379,8 @@ public final class DebugCommands {
         call.out().ok();
     }
 
-    private static void crash(Call call, String what) {
-        call.server.log.log(
+    private void crash(Call call, String what) {
+        instance.log.log(
                 System.Logger.Level.ERROR, "=== VEDETTE BUG REPORT START === " + RedisVersion.TEXT + " " + what);
         Runtime.getRuntime().halt(SEGFAULT_STATUS);
     }

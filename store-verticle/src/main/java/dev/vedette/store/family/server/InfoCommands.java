@@ -5,12 +5,21 @@ import static dev.vedette.store.command.Command.command;
 import static dev.vedette.store.command.CommandFlag.LOADING;
 import static dev.vedette.store.command.CommandFlag.STALE;
 
+import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.command.NodeFacts;
+import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.instance.Endpoints;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.memory.MemoryUse;
 import dev.vedette.store.role.Roles;
+import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.stats.SlowLog;
 import dev.vedette.wire.tls.TlsInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
@@ -35,11 +44,44 @@ public final class InfoCommands {
             "cluster",
             "keyspace");
 
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ClientState clients;
+    private final MemoryUse memoryUse;
+    private final ServerStats stats;
+    private final SlowLog slowLog;
+    private final CommandTable commands;
+    private final OtherServers otherServers;
+    private final NodeFacts facts;
+    private final Endpoints endpoints;
     private final Roles roles;
     private final Scripting scripting;
     private final Shutdown shutdown;
 
-    public InfoCommands(Roles roles, Scripting scripting, Shutdown shutdown) {
+    public InfoCommands(
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            MemoryUse memoryUse,
+            ServerStats stats,
+            SlowLog slowLog,
+            CommandTable commands,
+            OtherServers otherServers,
+            NodeFacts facts,
+            Endpoints endpoints,
+            Roles roles,
+            Scripting scripting,
+            Shutdown shutdown) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.clients = clients;
+        this.memoryUse = memoryUse;
+        this.stats = stats;
+        this.slowLog = slowLog;
+        this.commands = commands;
+        this.otherServers = otherServers;
+        this.facts = facts;
+        this.endpoints = endpoints;
         this.roles = roles;
         this.scripting = scripting;
         this.shutdown = shutdown;
@@ -62,7 +104,7 @@ public final class InfoCommands {
         for (int i = 1; i < call.argc(); i++) {
             sections.add(call.args().text(i).toLowerCase(Locale.ROOT));
         }
-        call.out().verbatim("txt", text(call.server, sections).getBytes(StandardCharsets.UTF_8));
+        call.out().verbatim("txt", text(sections).getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -71,22 +113,51 @@ public final class InfoCommands {
      * @param sections lower-case section names, or the groups {@code default}, {@code all} and {@code everything};
      *     empty means {@code default}
      */
-    private String text(ServerState server, Set<String> sections) {
+    private String text(Set<String> sections) {
         if (sections.contains("all") || sections.contains("everything")) {
-            return new InfoReport(server, roles, scripting, shutdown, null).text() + tlsSection(server, "\r\n");
+            return new InfoReport(
+                                    instance,
+                                    dataset,
+                                    clients,
+                                    memoryUse,
+                                    stats,
+                                    slowLog,
+                                    commands,
+                                    otherServers,
+                                    facts,
+                                    roles,
+                                    scripting,
+                                    shutdown,
+                                    null)
+                            .text()
+                    + tlsSection("\r\n");
         }
         Set<String> wanted = new LinkedHashSet<>(sections);
         if (sections.isEmpty() || sections.contains("default")) {
             wanted.addAll(DEFAULT);
         }
-        String text = new InfoReport(server, roles, scripting, shutdown, wanted).text();
-        return wanted.contains("tls") ? text + tlsSection(server, text.isEmpty() ? "" : "\r\n") : text;
+        String text = new InfoReport(
+                        instance,
+                        dataset,
+                        clients,
+                        memoryUse,
+                        stats,
+                        slowLog,
+                        commands,
+                        otherServers,
+                        facts,
+                        roles,
+                        scripting,
+                        shutdown,
+                        wanted)
+                .text();
+        return wanted.contains("tls") ? text + tlsSection(text.isEmpty() ? "" : "\r\n") : text;
     }
 
     /** Returns Valkey's TLS section, which follows those of Redis, or an empty string if the process does not use TLS. */
-    private static String tlsSection(ServerState server, String separator) {
+    private String tlsSection(String separator) {
         StringBuilder fields = new StringBuilder();
-        TlsInfo.fields(server.encryption.get(), server.nowMillis())
+        TlsInfo.fields(endpoints.encryption.get(), instance.clock.nowMillis())
                 .forEach((name, value) ->
                         fields.append(name).append(':').append(value).append("\r\n"));
         return fields.isEmpty() ? "" : separator + "# TLS\r\n" + fields;

@@ -6,21 +6,26 @@ import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
 import dev.vedette.store.appendonly.AppendOnlyState;
 import dev.vedette.store.change.ReplicationState;
+import dev.vedette.store.client.ClientState;
+import dev.vedette.store.client.PubSub;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.LatencyHistogram;
-import dev.vedette.store.command.MemoryUse;
-import dev.vedette.store.command.PubSub;
-import dev.vedette.store.command.ServerState;
-import dev.vedette.store.command.ServerStats;
-import dev.vedette.store.command.SlowLog;
+import dev.vedette.store.command.NodeFacts;
+import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.memory.MemoryUse;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.PersistenceState;
+import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.stats.SlowLog;
 import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +41,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class InfoReport {
 
-    private final ServerState server;
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ClientState clients;
+    private final MemoryUse memoryUse;
+    private final ServerStats stats;
+    private final SlowLog slowLog;
+    private final CommandTable commands;
+    private final OtherServers otherServers;
+    private final NodeFacts facts;
     private final Roles roles;
     private final Scripting scripting;
     private final Shutdown shutdown;
@@ -44,8 +57,29 @@ final class InfoReport {
     private final StringBuilder out = new StringBuilder(4096);
 
     /** Creates a report of the {@code wanted} sections, or of all sections if it is null. */
-    InfoReport(ServerState server, Roles roles, Scripting scripting, Shutdown shutdown, @Nullable Set<String> wanted) {
-        this.server = server;
+    InfoReport(
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            MemoryUse memoryUse,
+            ServerStats stats,
+            SlowLog slowLog,
+            CommandTable commands,
+            OtherServers otherServers,
+            NodeFacts facts,
+            Roles roles,
+            Scripting scripting,
+            Shutdown shutdown,
+            @Nullable Set<String> wanted) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.clients = clients;
+        this.memoryUse = memoryUse;
+        this.stats = stats;
+        this.slowLog = slowLog;
+        this.commands = commands;
+        this.otherServers = otherServers;
+        this.facts = facts;
         this.roles = roles;
         this.scripting = scripting;
         this.shutdown = shutdown;
@@ -106,43 +140,43 @@ final class InfoReport {
     // ------------------------------------------------------------------ server
 
     private void server() {
-        ServerConfig config = server.config;
-        long uptimeSeconds = (server.nowMillis() - server.startMillis) / 1000;
+        ServerConfig config = instance.config;
+        long uptimeSeconds = (instance.clock.nowMillis() - instance.clock.startMillis()) / 1000;
         long hz = config.getLong("hz");
         field("redis_version", config.getString(RedisVersion.DIRECTIVE));
         field("server_name", "vedette");
-        field("vedette_version", server.facts.vedetteVersion());
+        field("vedette_version", facts.vedetteVersion());
         field("vertx_version", Platform.VERTX_VERSION);
         field("java_version", Platform.JAVA_VERSION);
         field("redis_git_sha1", "00000000");
         field("redis_git_dirty", 0);
-        field("redis_build_id", Platform.buildId(server.facts.vedetteVersion()));
+        field("redis_build_id", Platform.buildId(facts.vedetteVersion()));
         field("redis_mode", config.isSentinel() ? "sentinel" : "standalone");
         field("os", Platform.OS);
         field("arch_bits", 64);
         field("monotonic_clock", "POSIX clock_gettime");
-        field("multiplexing_api", server.facts.transport());
+        field("multiplexing_api", facts.transport());
         field("atomicvar_api", "java-varhandle");
         field("gcc_version", "0.0.0");
-        field("process_id", server.facts.pid());
+        field("process_id", facts.pid());
         boolean supervised = Set.of("systemd", "auto").contains(config.getString("supervised"))
                 && System.getenv("NOTIFY_SOCKET") != null;
         field("process_supervised", supervised ? "systemd" : "no");
-        field("run_id", server.runId);
+        field("run_id", instance.runId);
         field("tcp_port", port(config));
-        field("server_time_usec", server.nowMillis() * 1000);
+        field("server_time_usec", instance.clock.nowMillis() * 1000);
         field("uptime_in_seconds", uptimeSeconds);
         field("uptime_in_days", uptimeSeconds / 86_400);
         field("hz", hz);
         field("configured_hz", hz);
-        field("lru_clock", server.nowMillis() / 1000 & 0xffffff);
-        field("executable", server.facts.executable());
+        field("lru_clock", instance.clock.nowMillis() / 1000 & 0xffffff);
+        field("executable", facts.executable());
         field("config_file", config.file() == null ? "" : config.file().toString());
-        field("io_threads_active", server.stats.ioThreadsActive ? 1 : 0);
+        field("io_threads_active", stats.ioThreadsActive ? 1 : 0);
         if (!config.getString("availability-zone").isEmpty()) {
             field("availability_zone", config.getString("availability-zone"));
         }
-        field("warm_up", server.facts.warmUp().get());
+        field("warm_up", facts.warmUp().get());
         long shutdownMillis = shutdown.millisecondsLeft();
         if (shutdownMillis >= 0) {
             field("shutdown_in_milliseconds", shutdownMillis);
@@ -162,7 +196,7 @@ final class InfoReport {
         long withDeadline = 0;
         long maxInput = 0;
         long maxOutput = 0;
-        for (Session session : server.clients.all()) {
+        for (Session session : clients.registry.all()) {
             if (session.kind != Session.Kind.REPLICA) {
                 connected++;
             }
@@ -180,19 +214,19 @@ final class InfoReport {
         }
         field("connected_clients", connected);
         field("cluster_connections", 0);
-        field("maxclients", server.config.getLong("maxclients"));
+        field("maxclients", instance.config.getLong("maxclients"));
         field("client_recent_max_input_buffer", maxInput);
         field("client_recent_max_output_buffer", maxOutput);
         field("blocked_clients", blocked);
-        field("tracking_clients", server.tracking.clients());
+        field("tracking_clients", clients.tracking.clients());
         field("clients_in_timeout_table", withDeadline);
     }
 
     // ------------------------------------------------------------------ memory
 
     private void memory() {
-        MemoryUse memory = server.memory;
-        MemoryMetrics metrics = MemoryMetrics.of(server);
+        MemoryUse memory = memoryUse;
+        MemoryMetrics metrics = MemoryMetrics.of(instance.config, dataset, memoryUse);
         bytes("used_memory", metrics.used());
         bytes("used_memory_rss", metrics.resident());
         bytes("used_memory_peak", metrics.peak());
@@ -206,8 +240,8 @@ final class InfoReport {
         field("allocator_resident", metrics.held());
         bytes("total_system_memory", MemoryUse.systemBytes());
         scripts();
-        bytes("maxmemory", server.settings.maxMemoryBytes);
-        field("maxmemory_policy", server.settings.maxMemoryPolicy);
+        bytes("maxmemory", instance.settings.maxMemoryBytes);
+        field("maxmemory_policy", instance.settings.maxMemoryPolicy);
         field("allocator_frag_ratio", ReadableNumbers.fixed(metrics.gapRatio(), 2));
         field("allocator_frag_bytes", metrics.gaps());
         field("allocator_rss_ratio", ReadableNumbers.fixed(metrics.heldRatio(), 2));
@@ -226,7 +260,7 @@ final class InfoReport {
         field("mem_allocator", "jvm");
         // The GC frees deleted values, so no lazy free is ever pending.
         zeros("active_defrag_running", "lazyfree_pending_objects");
-        field("lazyfreed_objects", server.stats.lazyFreedObjects);
+        field("lazyfreed_objects", stats.lazyFreedObjects);
     }
 
     private void scripts() {
@@ -250,8 +284,8 @@ final class InfoReport {
     // ------------------------------------------------------------------ persistence
 
     private void persistence() {
-        PersistenceState state = server.persistence;
-        long now = server.nowMillis();
+        PersistenceState state = dataset.persistence;
+        long now = instance.clock.nowMillis();
         field("loading", state.loading && !state.asyncLoading);
         field("async_loading", state.asyncLoading);
         snapshot(state);
@@ -280,7 +314,7 @@ final class InfoReport {
      * snapshot.
      */
     private void snapshot(PersistenceState state) {
-        long left = state.isSnapshotInProgress() ? server.keyspace.copyOnWriteBytes() : 0;
+        long left = state.isSnapshotInProgress() ? dataset.keyspace.copyOnWriteBytes() : 0;
         boolean toFile = state.bgsaveInProgress;
         long processed = toFile ? state.saveKeysProcessed : state.streamKeysProcessed();
         long total = toFile ? state.saveKeysTotal : state.streamKeysTotal();
@@ -293,24 +327,24 @@ final class InfoReport {
     }
 
     private void appendOnly() {
-        AppendOnlyState state = server.appendOnly;
+        AppendOnlyState state = dataset.appendOnly;
         field("aof_enabled", state.enabled);
         field("aof_rewrite_in_progress", state.rewriteInProgress);
         field("aof_rewrite_scheduled", state.rewriteScheduled);
         field("aof_last_rewrite_time_sec", state.lastRewriteSeconds);
         field(
                 "aof_current_rewrite_time_sec",
-                state.rewriteInProgress ? (server.nowMillis() - state.rewriteStartMillis) / 1000 : -1);
+                state.rewriteInProgress ? (instance.clock.nowMillis() - state.rewriteStartMillis) / 1000 : -1);
         field("aof_last_bgrewrite_status", state.lastRewriteFailed ? "err" : "ok");
         field("aof_rewrites", state.rewrites);
         field("aof_rewrites_consecutive_failures", state.consecutiveFailures);
         field("aof_last_write_status", state.writeError == null ? "ok" : "err");
-        field("aof_last_cow_size", server.persistence.lastLeftBytes);
+        field("aof_last_cow_size", dataset.persistence.lastLeftBytes);
     }
 
     /** Writes the AOF sizes. As in Redis, they follow the other fields and appear only while the AOF is enabled. */
     private void appendOnlySizes() {
-        AppendOnlyState state = server.appendOnly;
+        AppendOnlyState state = dataset.appendOnly;
         if (state.enabled) {
             field("aof_current_size", state.currentBytes);
             field("aof_base_size", state.rewrittenBytes);
@@ -336,8 +370,7 @@ final class InfoReport {
     // ------------------------------------------------------------------ stats
 
     private void stats() {
-        ServerStats stats = server.stats;
-        ReplicationState replication = server.replication;
+        ReplicationState replication = dataset.replication;
         field("total_connections_received", stats.connectionsReceived);
         field("total_commands_processed", stats.commandsProcessed);
         field("instantaneous_ops_per_sec", stats.commandRate.perSecond());
@@ -361,15 +394,15 @@ final class InfoReport {
         field("evicted_keys", stats.evictedKeys);
         field("evicted_clients", stats.evictedClients);
         field("total_eviction_exceeded_time", stats.evictionExceededMillis);
-        field("current_eviction_exceeded_time", stats.currentEvictionExceededMillis(server.nowMillis()));
+        field("current_eviction_exceeded_time", stats.currentEvictionExceededMillis(instance.clock.nowMillis()));
         field("keyspace_hits", stats.keyspaceHits);
         field("keyspace_misses", stats.keyspaceMisses);
-        field("pubsub_channels", server.pubSub.all(PubSub.Kind.CHANNEL).size());
-        field("pubsub_patterns", server.pubSub.all(PubSub.Kind.PATTERN).size());
-        field("pubsubshard_channels", server.pubSub.all(PubSub.Kind.SHARD).size());
+        field("pubsub_channels", clients.pubSub.all(PubSub.Kind.CHANNEL).size());
+        field("pubsub_patterns", clients.pubSub.all(PubSub.Kind.PATTERN).size());
+        field("pubsubshard_channels", clients.pubSub.all(PubSub.Kind.SHARD).size());
         zeros("latest_fork_usec");
-        field("total_forks", server.persistence.saves + server.appendOnly.rewrites); // threads replace Redis's forks
-        field("migrate_cached_sockets", server.otherServers.kept());
+        field("total_forks", dataset.persistence.saves + dataset.appendOnly.rewrites); // threads replace Redis's forks
+        field("migrate_cached_sockets", otherServers.kept());
         zeros(
                 "slave_expires_tracked_keys",
                 "active_defrag_hits",
@@ -378,9 +411,9 @@ final class InfoReport {
                 "active_defrag_key_misses",
                 "total_active_defrag_time",
                 "current_active_defrag_time");
-        field("tracking_total_keys", server.tracking.keys());
-        field("tracking_total_items", server.tracking.items());
-        field("tracking_total_prefixes", server.tracking.prefixes());
+        field("tracking_total_keys", clients.tracking.keys());
+        field("tracking_total_items", clients.tracking.items());
+        field("tracking_total_prefixes", clients.tracking.prefixes());
         field("unexpected_error_replies", stats.unexpectedErrorReplies);
         field("total_error_replies", stats.totalErrorReplies);
         field("dump_payload_sanitizations", stats.dumpPayloadSanitizations);
@@ -389,8 +422,8 @@ final class InfoReport {
         field("io_threaded_reads_processed", stats.ioThreadedReads);
         field("io_threaded_writes_processed", stats.ioThreadedWrites);
         zeros("reply_buffer_shrinks", "reply_buffer_expands");
-        field("slowlog_length", server.slowLog.size());
-        for (SlowLog.Slow latest : server.slowLog.newest(1)) {
+        field("slowlog_length", slowLog.size());
+        for (SlowLog.Slow latest : slowLog.newest(1)) {
             field("slowlog_last_id", latest.id());
             field("slowlog_last_usec", latest.micros());
         }
@@ -404,8 +437,8 @@ final class InfoReport {
 
     private void replication() {
         roles.checkMasterLink();
-        ReplicationState state = server.replication;
-        long offset = server.changes.offset();
+        ReplicationState state = dataset.replication;
+        long offset = dataset.changes.offset();
         field("role", state.isReplica() ? "slave" : "master");
         if (state.isReplica()) {
             masterLink(state, offset);
@@ -419,7 +452,7 @@ final class InfoReport {
         boolean backlog = state.backlog.active();
         long first = backlog ? state.backlog.firstByteOffset() : 0;
         field("repl_backlog_active", backlog);
-        field("repl_backlog_size", server.config.getLong("repl-backlog-size"));
+        field("repl_backlog_size", instance.config.getLong("repl-backlog-size"));
         field("repl_backlog_first_byte_offset", first);
         field("repl_backlog_histlen", backlog ? Math.max(0, offset - first + 1) : 0);
         if (state.lostFiles() > 0) {
@@ -430,7 +463,7 @@ final class InfoReport {
     }
 
     private void masterLink(ReplicationState state, long offset) {
-        long now = server.nowMillis();
+        long now = instance.clock.nowMillis();
         boolean up = state.link == LinkState.CONNECTED;
         field("master_host", String.valueOf(state.masterHost()));
         field("master_port", state.masterPort());
@@ -454,9 +487,9 @@ final class InfoReport {
                     state.linkDownSinceMillis == 0 ? -1 : secondsSince(state.linkDownSinceMillis, now));
         }
         // Every Sentinel implementation skips a replica with priority 0.
-        field("slave_priority", state.rejectedCommand == null ? server.config.getLong("replica-priority") : 0);
-        field("slave_read_only", server.settings.replicaReadOnly);
-        field("replica_announced", server.config.getBool("replica-announced"));
+        field("slave_priority", state.rejectedCommand == null ? instance.config.getLong("replica-priority") : 0);
+        field("slave_read_only", instance.settings.replicaReadOnly);
+        field("replica_announced", instance.config.getBool("replica-announced"));
         if (state.rejectedCommand != null) {
             field("replica_apply_failed", true);
             field("replica_apply_failed_command", state.rejectedCommand);
@@ -464,10 +497,10 @@ final class InfoReport {
     }
 
     private void replicas(ReplicationState state) {
-        long now = server.nowMillis();
+        long now = instance.clock.nowMillis();
         field("connected_slaves", state.replicas().size());
-        if (server.settings.minReplicasToWrite > 0 && server.settings.minReplicasMaxLagMillis > 0) {
-            field("min_slaves_good_slaves", state.goodReplicas(now, server.settings.minReplicasMaxLagMillis));
+        if (instance.settings.minReplicasToWrite > 0 && instance.settings.minReplicasMaxLagMillis > 0) {
+            field("min_slaves_good_slaves", state.goodReplicas(now, instance.settings.minReplicasMaxLagMillis));
         }
         int number = 0;
         for (ReplicaProgress replica : state.replicas().values()) {
@@ -506,7 +539,7 @@ final class InfoReport {
     // ------------------------------------------------------------------ commands and errors
 
     private void commandStats() {
-        for (Command command : server.commands.allRunnable()) {
+        for (Command command : commands.allRunnable()) {
             Command.Stats stats = command.stats;
             if (stats.calls != 0 || stats.failed != 0 || stats.rejected != 0) {
                 out.append("cmdstat_").append(safe(command.fullName()));
@@ -522,7 +555,7 @@ final class InfoReport {
     }
 
     private void errorStats() {
-        server.stats.errors.forEach((code, count) -> out.append("errorstat_")
+        stats.errors.forEach((code, count) -> out.append("errorstat_")
                 .append(safe(code))
                 .append(":count=")
                 .append(count)
@@ -530,11 +563,11 @@ final class InfoReport {
     }
 
     private void latencyStats() {
-        if (!server.settings.latencyTracking) {
+        if (!instance.settings.latencyTracking) {
             return;
         }
-        List<Double> percentiles = server.config.latencyPercentiles();
-        for (Command command : server.commands.allRunnable()) {
+        List<Double> percentiles = instance.config.latencyPercentiles();
+        for (Command command : commands.allRunnable()) {
             LatencyHistogram histogram = command.stats.latency;
             if (histogram != null) {
                 out.append("latency_percentiles_usec_").append(safe(command.fullName()));
@@ -562,8 +595,8 @@ final class InfoReport {
     private static final int TTL_SAMPLES = 24;
 
     private void keyspace() {
-        for (int i = 0; i < server.keyspace.databaseCount(); i++) {
-            Database database = server.keyspace.database(i);
+        for (int i = 0; i < dataset.keyspace.databaseCount(); i++) {
+            Database database = dataset.keyspace.database(i);
             if (database.size() > 0) {
                 out.append("db").append(i);
                 out.append(":keys=").append(database.size());

@@ -10,8 +10,9 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.command.LatencyHistogram;
-import dev.vedette.store.command.LatencyMonitor;
+import dev.vedette.store.instance.Settings;
 import dev.vedette.store.session.Replies;
+import dev.vedette.store.stats.LatencyMonitor;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +26,23 @@ public final class LatencyCommands {
     private static final String ALL_SUCCEEDED = "response_policy:all_succeeded";
     private static final String SPECIAL = "response_policy:special";
 
-    public static final List<Command> FAMILY = List.of(latency());
+    private final Settings settings;
+    private final LatencyMonitor latency;
 
-    private LatencyCommands() {}
+    public LatencyCommands(Settings settings, LatencyMonitor latency) {
+        this.settings = settings;
+        this.latency = latency;
+    }
+
+    public List<Command> family() {
+        return List.of(latency());
+    }
 
     private static Command sub(String name, String summary, String since, int arity, Command.Handler handler) {
         return command(name, summary).since(since).group(GROUP).arity(arity).runs(handler);
     }
 
-    private static Command latency() {
+    private Command latency() {
         String since = "2.8.13";
         return command("latency", "Reports latency spikes and command latencies. See the subcommands.")
                 .since(since)
@@ -46,13 +55,13 @@ public final class LatencyCommands {
                                 "Analyzes the latency spikes and suggests remedies.",
                                 since,
                                 2,
-                                LatencyCommands::latencyDoctor),
+                                this::latencyDoctor),
                         latencySub(
                                 "graph",
                                 "Draws an event's latency spikes as an ASCII chart.",
                                 since,
                                 3,
-                                LatencyCommands::latencyGraph),
+                                this::latencyGraph),
                         latencySub(
                                         "histogram",
                                         "Returns latency histograms of commands.",
@@ -60,19 +69,14 @@ public final class LatencyCommands {
                                         -2,
                                         LatencyCommands::histogram)
                                 .complexity("O(N) for N commands shown."),
-                        latencySub(
-                                "history",
-                                "Lists an event's latency spikes.",
-                                since,
-                                3,
-                                LatencyCommands::latencyHistory),
+                        latencySub("history", "Lists an event's latency spikes.", since, 3, this::latencyHistory),
                         latencySub(
                                 "latest",
                                 "Returns each event's latest and highest latency spike.",
                                 since,
                                 2,
-                                LatencyCommands::latest),
-                        sub("reset", "Clears the recorded latency spikes.", since, -2, LatencyCommands::latencyReset)
+                                this::latest),
+                        sub("reset", "Clears the recorded latency spikes.", since, -2, this::latencyReset)
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE)
                                 .tips(ALL_NODES, ALL_SUCCEEDED),
                         Help.of(
@@ -98,8 +102,8 @@ public final class LatencyCommands {
                 .tips(NONDETERMINISTIC, ALL_NODES, SPECIAL);
     }
 
-    private static void latest(Call call) {
-        Map<String, LatencyMonitor.Event> events = call.server.latency.events();
+    private void latest(Call call) {
+        Map<String, LatencyMonitor.Event> events = latency.events();
         call.out().array(events.size());
         events.forEach((name, event) -> {
             call.out().array(4);
@@ -110,8 +114,8 @@ public final class LatencyCommands {
         });
     }
 
-    private static void latencyHistory(Call call) {
-        LatencyMonitor.Event event = call.server.latency.event(call.args().text(2));
+    private void latencyHistory(Call call) {
+        LatencyMonitor.Event event = latency.event(call.args().text(2));
         List<LatencyMonitor.Sample> samples = event == null ? List.of() : event.samples();
         call.out().array(samples.size());
         for (LatencyMonitor.Sample sample : samples) {
@@ -121,20 +125,20 @@ public final class LatencyCommands {
         }
     }
 
-    private static void latencyReset(Call call) {
+    private void latencyReset(Call call) {
         int count = 0;
         if (call.argc() == 2) {
-            count = call.server.latency.reset();
+            count = latency.reset();
         }
         for (int i = 2; i < call.argc(); i++) {
-            count += call.server.latency.reset(call.args().text(i)) ? 1 : 0;
+            count += latency.reset(call.args().text(i)) ? 1 : 0;
         }
         call.out().integer(count);
     }
 
-    private static void latencyGraph(Call call) {
+    private void latencyGraph(Call call) {
         String name = call.args().text(2);
-        LatencyMonitor.Event event = call.server.latency.event(name);
+        LatencyMonitor.Event event = latency.event(name);
         if (event == null) {
             call.fail("ERR No samples available for event '" + name + "'");
             return;
@@ -142,8 +146,8 @@ public final class LatencyCommands {
         text(call, LatencyReport.graph(name, event, call.nowMillis() / 1000));
     }
 
-    private static void latencyDoctor(Call call) {
-        text(call, LatencyReport.advice(call.server));
+    private void latencyDoctor(Call call) {
+        text(call, LatencyReport.advice(settings, latency));
     }
 
     private static void text(Call call, String text) {
@@ -154,12 +158,12 @@ public final class LatencyCommands {
         int mark = call.out().open();
         int shown = 0;
         if (call.argc() == 2) {
-            for (Command command : call.server.commands.all()) {
+            for (Command command : call.commands().all()) {
                 shown += histograms(call.out(), command);
             }
         }
         for (int i = 2; i < call.argc(); i++) {
-            Command command = call.server.commands.get(call.args().text(i));
+            Command command = call.commands().get(call.args().text(i));
             shown += command == null ? 0 : histograms(call.out(), command);
         }
         call.out().closeMap(mark, shown);

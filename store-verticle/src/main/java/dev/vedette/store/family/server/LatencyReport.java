@@ -1,7 +1,7 @@
 package dev.vedette.store.family.server;
 
-import dev.vedette.store.command.LatencyMonitor;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.instance.Settings;
+import dev.vedette.store.stats.LatencyMonitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,14 +82,14 @@ final class LatencyReport {
     // ------------------------------------------------------------------ DOCTOR
 
     /** Returns a summary of the latency spikes with suggested remedies. */
-    static String advice(ServerState server) {
-        if (server.settings.latencyThresholdMillis == 0) {
+    static String advice(Settings settings, LatencyMonitor latency) {
+        if (settings.latencyThresholdMillis == 0) {
             return "Latency monitoring is off. Enable it with CONFIG SET latency-monitor-threshold <milliseconds>;"
                     + " start with the delay that your users would notice.\n";
         }
-        Map<String, LatencyMonitor.Event> events = server.latency.events();
+        Map<String, LatencyMonitor.Event> events = latency.events();
         if (events.isEmpty()) {
-            return "Nothing has taken " + server.settings.latencyThresholdMillis
+            return "Nothing has taken " + settings.latencyThresholdMillis
                     + " ms or longer since latency monitoring started.\n";
         }
         StringBuilder text = new StringBuilder("Latency spikes were recorded:\n\n");

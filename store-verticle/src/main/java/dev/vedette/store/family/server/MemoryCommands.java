@@ -5,14 +5,18 @@ import static dev.vedette.store.command.CommandFlag.READONLY;
 import static dev.vedette.store.command.KeySpec.PROBE;
 import static dev.vedette.store.command.KeySpec.at;
 
+import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.scripting.Scripting;
 import dev.vedette.store.heap.HeapCompaction;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.memory.MemoryUse;
 import dev.vedette.store.session.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,6 +32,10 @@ public final class MemoryCommands {
     private static final String ALL_SUCCEEDED = "response_policy:all_succeeded";
     private static final String SPECIAL = "response_policy:special";
 
+    private final ServerConfig config;
+    private final Dataset dataset;
+    private final ClientRegistry registry;
+    private final MemoryUse memoryUse;
     private final Scripting scripting;
     private final Executor background;
     private final AtomicBoolean purging = new AtomicBoolean();
@@ -38,7 +46,17 @@ public final class MemoryCommands {
      * @param scripting supplies the sizes of the script caches
      * @param background runs tasks off the event loop
      */
-    public MemoryCommands(Scripting scripting, Executor background) {
+    public MemoryCommands(
+            ServerConfig config,
+            Dataset dataset,
+            ClientRegistry registry,
+            MemoryUse memoryUse,
+            Scripting scripting,
+            Executor background) {
+        this.config = config;
+        this.dataset = dataset;
+        this.registry = registry;
+        this.memoryUse = memoryUse;
         this.scripting = scripting;
         this.background = background;
     }
@@ -65,7 +83,7 @@ public final class MemoryCommands {
                                         "Reports memory problems and suggests remedies.",
                                         since,
                                         2,
-                                        call -> text(call, MemoryReport.advice(call.server)))
+                                        call -> text(call, MemoryReport.advice(config, dataset, registry, memoryUse)))
                                 .tips(NONDETERMINISTIC, ALL_SHARDS, SPECIAL),
                         sub(
                                         "malloc-stats",
@@ -143,7 +161,7 @@ public final class MemoryCommands {
     }
 
     private void memoryStats(Call call) {
-        MemoryMetrics metrics = MemoryMetrics.of(call.server);
+        MemoryMetrics metrics = MemoryMetrics.of(config, dataset, memoryUse);
         Fields fields = new Fields(call.out());
         fields.integer("peak.allocated", metrics.peak());
         fields.integer("total.allocated", metrics.used());
@@ -155,10 +173,10 @@ public final class MemoryCommands {
         fields.integer("aof.buffer", 0);
         fields.integer("lua.caches", scripting.scriptBytes());
         fields.integer("functions.caches", scripting.functionBytes());
-        for (int i = 0; i < call.server.keyspace.databaseCount(); i++) {
+        for (int i = 0; i < call.keyspace().databaseCount(); i++) {
             database(fields, call.db(i));
         }
-        long keys = call.server.keyspace.size();
+        long keys = call.keyspace().size();
         fields.integer("overhead.total", metrics.overhead());
         fields.integer("keys.count", keys);
         fields.integer("keys.bytes-per-key", keys == 0 ? 0 : Math.max(1, metrics.used() - metrics.startup()) / keys);

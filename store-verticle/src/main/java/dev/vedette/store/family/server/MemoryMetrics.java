@@ -1,7 +1,8 @@
 package dev.vedette.store.family.server;
 
-import dev.vedette.store.command.MemoryUse;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.memory.MemoryUse;
 
 /**
  * A sample of the node's memory usage in bytes, with derived metrics, for INFO memory and MEMORY STATS. "Cells" are the
@@ -42,15 +43,15 @@ record MemoryMetrics(
     /** The minimum that the JVM itself uses outside the heap. */
     private static final long RUNTIME_OUTSIDE_BYTES = 72L << 20;
 
-    static MemoryMetrics of(ServerState server) {
-        MemoryUse memory = server.memory;
+    static MemoryMetrics of(ServerConfig config, Dataset dataset, MemoryUse memoryUse) {
+        MemoryUse memory = memoryUse;
         long replication = memory.replicationBytes();
-        long backlog = Math.min(replication - memory.retainedBytes(), server.config.getLong("repl-backlog-size"));
-        long retained = server.replication.replicas().isEmpty() ? replication - backlog : memory.retainedBytes();
-        long cells = server.keyspace.cellBytes();
+        long backlog = Math.min(replication - memory.retainedBytes(), config.getLong("repl-backlog-size"));
+        long retained = dataset.replication.replicas().isEmpty() ? replication - backlog : memory.retainedBytes();
+        long cells = dataset.keyspace.cellBytes();
         long onHeap = memory.usedBytes() - cells - replication;
         long resident = MemoryUse.residentBytes();
-        long gaps = server.keyspace.freeCellBytes();
+        long gaps = dataset.keyspace.freeCellBytes();
         long blocks = cells + gaps;
         long heapUsed = MemoryUse.heapUsedBytes();
         long heap = residentHeap(heapUsed, MemoryUse.heapCommittedBytes(), resident, blocks + replication);
@@ -63,7 +64,7 @@ record MemoryMetrics(
                 gaps,
                 Math.max(0, heap - onHeap - RUNTIME_HEAP_BYTES),
                 heap + blocks,
-                server.keyspace.tableBytes(),
+                dataset.keyspace.tableBytes(),
                 backlog,
                 replication - retained - backlog,
                 retained,

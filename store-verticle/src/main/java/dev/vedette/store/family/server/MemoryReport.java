@@ -1,7 +1,9 @@
 package dev.vedette.store.family.server;
 
-import dev.vedette.store.command.MemoryUse;
-import dev.vedette.store.command.ServerState;
+import dev.vedette.store.client.ClientRegistry;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.memory.MemoryUse;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,8 +18,8 @@ final class MemoryReport {
     private MemoryReport() {}
 
     /** Returns the findings of MEMORY DOCTOR. */
-    static String advice(ServerState server) {
-        MemoryMetrics metrics = MemoryMetrics.of(server);
+    static String advice(ServerConfig config, Dataset dataset, ClientRegistry registry, MemoryUse memoryUse) {
+        MemoryMetrics metrics = MemoryMetrics.of(config, dataset, memoryUse);
         if (metrics.used() - metrics.startup() < ANALYSIS_MIN_BYTES) {
             return "The server holds too little data for a memory analysis.\n";
         }
@@ -30,12 +32,12 @@ final class MemoryReport {
             findings.add("Fragmentation: " + (metrics.wasted() >> 20) + " MB is garbage or free space, which is"
                     + " normal after heavy writes. It is released a few seconds after they end, or by MEMORY PURGE.");
         }
-        if (metrics.clients() > 200 * 1024L * Math.max(1, server.clients.count())) {
+        if (metrics.clients() > 200 * 1024L * Math.max(1, registry.count())) {
             findings.add("Clients: buffers average more than 200 KiB per client, because of large requests or unread"
                     + " replies. Use CLIENT LIST to find the clients.");
         }
         if (metrics.replicaBuffers()
-                > (10L << 20) * Math.max(1, server.replication.replicas().size())) {
+                > (10L << 20) * Math.max(1, dataset.replication.replicas().size())) {
             findings.add("Replicas: output buffers average more than 10 MiB per replica. Check the network and the"
                     + " replicas' load.");
         }

@@ -10,35 +10,42 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.session.Session;
 import java.util.List;
+import java.util.Set;
 
 /** The MONITOR command. {@link CommandObserver} sends the executed commands to the monitors. */
 public final class MonitorCommands {
 
     private static final String GROUP = "server";
 
-    public static final List<Command> FAMILY = List.of(monitor());
+    private final Set<Session> monitors;
 
-    private MonitorCommands() {}
+    public MonitorCommands(Set<Session> monitors) {
+        this.monitors = monitors;
+    }
 
-    private static Command monitor() {
+    public List<Command> family() {
+        return List.of(monitor());
+    }
+
+    private Command monitor() {
         return command("monitor", "Streams the commands that the server executes.")
                 .since("1.0.0")
                 .complexity("")
                 .group(GROUP)
                 .arity(1)
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE)
-                .runs(MonitorCommands::beginMonitor);
+                .runs(this::beginMonitor);
     }
 
-    private static void beginMonitor(Call call) {
+    private void beginMonitor(Call call) {
         Session session = call.session();
         if (call.inTransaction()) {
             call.fail("ERR MONITOR isn't allowed for DENY BLOCKING client");
             return;
         }
         // As in Redis, a client that is already a monitor or a replica gets no reply.
-        if (session.kind == Session.Kind.NORMAL && call.server.monitors.add(session)) {
-            session.monitor = true;
+        if (session.kind == Session.Kind.NORMAL && monitors.add(session)) {
+            session.options.monitor = true;
             call.out().ok();
         }
     }

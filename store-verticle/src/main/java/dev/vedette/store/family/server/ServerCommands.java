@@ -9,9 +9,11 @@ import static dev.vedette.store.command.CommandFlag.READONLY;
 import static dev.vedette.store.command.CommandFlag.STALE;
 import static dev.vedette.store.command.CommandFlag.WRITE;
 
+import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.wire.resp.RedisVersion;
 import java.nio.charset.StandardCharsets;
@@ -23,10 +25,14 @@ public final class ServerCommands {
 
     private static final String GROUP = "server";
 
+    private final Dataset dataset;
+    private final ClientState clients;
     private final Runnable afterFlushAll;
 
     /** Creates the commands. {@code afterFlushAll} runs after FLUSHALL has emptied all databases. */
-    public ServerCommands(Runnable afterFlushAll) {
+    public ServerCommands(Dataset dataset, ClientState clients, Runnable afterFlushAll) {
+        this.dataset = dataset;
+        this.clients = clients;
         this.afterFlushAll = afterFlushAll;
     }
 
@@ -49,7 +55,7 @@ public final class ServerCommands {
                         .flags(WRITE)
                         .acl(KEYSPACE, DANGEROUS)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
-                        .runs(ServerCommands::flushDb),
+                        .runs(this::flushDb),
                 command("flushall", "Empties every database.")
                         .since("1.0.0")
                         .complexity("O(N) for N keys in all databases.")
@@ -66,7 +72,7 @@ public final class ServerCommands {
                         .arity(3)
                         .flags(WRITE, FAST)
                         .acl(KEYSPACE, DANGEROUS)
-                        .runs(ServerCommands::swapDb),
+                        .runs(this::swapDb),
                 command("time", "Returns the server's current Unix time.")
                         .since("2.6.0")
                         .group(GROUP)
@@ -85,12 +91,12 @@ public final class ServerCommands {
 
     // ------------------------------------------------------------------ FLUSHDB, FLUSHALL and SWAPDB
 
-    private static void flushDb(Call call) {
+    private void flushDb(Call call) {
         if (rejectInvalidFlushMode(call)) {
             return;
         }
         call.addChanges(empty(call, call.db()));
-        call.propagateAlways();
+        call.propagation().force();
         call.out().ok();
     }
 
@@ -98,10 +104,10 @@ public final class ServerCommands {
         if (rejectInvalidFlushMode(call)) {
             return;
         }
-        for (int i = 0; i < call.server.keyspace.databaseCount(); i++) {
-            call.server.persistence.dirty += empty(call, call.db(i)); // count before the save below
+        for (int i = 0; i < call.keyspace().databaseCount(); i++) {
+            dataset.persistence.dirty += empty(call, call.db(i)); // count before the save below
         }
-        call.propagateAlways();
+        call.propagation().force();
         afterFlushAll.run();
         call.out().ok();
     }
@@ -119,34 +125,34 @@ public final class ServerCommands {
         return !valid;
     }
 
-    private static long empty(Call call, Database database) {
+    private long empty(Call call, Database database) {
         long removed = database.size();
         boolean lazily = call.argc() == 1
-                ? call.server.settings.lazyfreeLazyUserFlush
+                ? call.settings().lazyfreeLazyUserFlush
                 : call.args().is(1, "async");
-        call.server.stats.lazyFreedObjects += lazily ? removed : 0;
-        call.server.keyChanges.emptied(database);
+        call.stats().lazyFreedObjects += lazily ? removed : 0;
+        dataset.keyChanges.emptied(database);
         database.clear();
         return removed;
     }
 
-    private static void swapDb(Call call) {
+    private void swapDb(Call call) {
         int a = databaseArg(call, 1, "ERR invalid first DB index");
         int b = call.failed() ? 0 : databaseArg(call, 2, "ERR invalid second DB index");
         if (call.failed()) {
             return;
         }
-        int count = call.server.keyspace.databaseCount();
+        int count = call.keyspace().databaseCount();
         if (a < 0 || b < 0 || a >= count || b >= count) {
             call.fail("ERR DB index is out of range");
             return;
         }
         if (a != b) {
-            call.server.watches.databaseChanged(call.db(a), call.db(b));
-            call.server.watches.databaseChanged(call.db(b), call.db(a));
-            call.server.keyspace.swap(a, b);
-            call.server.keyWaits.databaseChanged(a);
-            call.server.keyWaits.databaseChanged(b);
+            clients.watches.databaseChanged(call.db(a), call.db(b));
+            clients.watches.databaseChanged(call.db(b), call.db(a));
+            call.keyspace().swap(a, b);
+            clients.keyWaits.databaseChanged(a);
+            clients.keyWaits.databaseChanged(b);
         }
         call.addChanges(1);
         call.out().ok();

@@ -8,8 +8,8 @@ import static dev.vedette.store.command.CommandFlag.STALE;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.command.SlowLog;
 import dev.vedette.store.session.Replies;
+import dev.vedette.store.stats.SlowLog;
 import java.util.List;
 
 /** SLOWLOG and its subcommands. */
@@ -20,15 +20,21 @@ public final class SlowLogCommands {
     private static final String ALL_NODES = "request_policy:all_nodes";
     private static final String ALL_SUCCEEDED = "response_policy:all_succeeded";
 
-    public static final List<Command> FAMILY = List.of(slowlog());
+    private final SlowLog slowLog;
 
-    private SlowLogCommands() {}
+    public SlowLogCommands(SlowLog slowLog) {
+        this.slowLog = slowLog;
+    }
+
+    public List<Command> family() {
+        return List.of(slowlog());
+    }
 
     private static Command sub(String name, String summary, String since, int arity, Command.Handler handler) {
         return command(name, summary).since(since).group(GROUP).arity(arity).runs(handler);
     }
 
-    private static Command slowlog() {
+    private Command slowlog() {
         String since = "2.2.12";
         return command("slowlog", "Reads and clears the slow log. See the subcommands.")
                 .since(since)
@@ -36,7 +42,7 @@ public final class SlowLogCommands {
                 .group(GROUP)
                 .arity(-2)
                 .sub(
-                        sub("get", "Returns the newest slow log entries.", since, -2, SlowLogCommands::slowlogGet)
+                        sub("get", "Returns the newest slow log entries.", since, -2, this::slowlogGet)
                                 .complexity("O(N) for N entries shown.")
                                 .flags(ADMIN, LOADING, STALE)
                                 .tips(ALL_NODES, NONDETERMINISTIC),
@@ -45,10 +51,10 @@ public final class SlowLogCommands {
                                         "Counts the slow log entries.",
                                         since,
                                         2,
-                                        call -> call.out().integer(call.server.slowLog.size()))
+                                        call -> call.out().integer(slowLog.size()))
                                 .flags(ADMIN, LOADING, STALE)
                                 .tips(ALL_NODES, "response_policy:agg_sum", NONDETERMINISTIC),
-                        sub("reset", "Clears the slow log.", since, 2, SlowLogCommands::slowlogReset)
+                        sub("reset", "Clears the slow log.", since, 2, this::slowlogReset)
                                 .complexity("O(N) for N entries.")
                                 .flags(ADMIN, LOADING, STALE)
                                 .tips(ALL_NODES, ALL_SUCCEEDED),
@@ -64,7 +70,7 @@ public final class SlowLogCommands {
                                 "    Delete all entries."));
     }
 
-    private static void slowlogGet(Call call) {
+    private void slowlogGet(Call call) {
         if (call.argc() > 3) {
             call.fail("ERR unknown subcommand or wrong number of arguments for '"
                     + call.args().text(1) + "'. Try SLOWLOG HELP.");
@@ -77,7 +83,7 @@ public final class SlowLogCommands {
                 return;
             }
         }
-        List<SlowLog.Slow> entries = call.server.slowLog.newest(count == -1 ? Long.MAX_VALUE : count);
+        List<SlowLog.Slow> entries = slowLog.newest(count == -1 ? Long.MAX_VALUE : count);
         Replies out = call.out();
         out.array(entries.size());
         for (SlowLog.Slow entry : entries) {
@@ -92,8 +98,8 @@ public final class SlowLogCommands {
         }
     }
 
-    private static void slowlogReset(Call call) {
-        call.server.slowLog.clear();
+    private void slowlogReset(Call call) {
+        slowLog.clear();
         call.out().ok();
     }
 }

@@ -2,7 +2,7 @@ package dev.vedette.store.family.set;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.SetValue;
 import dev.vedette.store.session.Replies;
 import java.util.Arrays;
@@ -58,7 +58,7 @@ final class SetAlgebra {
         if (call.failed()) {
             return;
         }
-        int intsetEntriesMax = call.server.settings.setMaxIntsetEntries;
+        int intsetEntriesMax = call.settings().setMaxIntsetEntries;
         SetValue result = new SetValue();
         intersect(sets, member -> result.add(member.array(), 0, member.length(), intsetEntriesMax));
         store(call, result, "sinterstore");
@@ -130,28 +130,28 @@ final class SetAlgebra {
     static void sunion(Call call) {
         @Nullable SetValue[] sets = readSets(call, 1, call.argc());
         if (!call.failed()) {
-            SetCommands.replyMembers(call.out(), union(sets, call.server.settings.setMaxIntsetEntries));
+            SetCommands.replyMembers(call.out(), union(sets, call.settings().setMaxIntsetEntries));
         }
     }
 
     static void sunionstore(Call call) {
         @Nullable SetValue[] sets = readSets(call, 2, call.argc());
         if (!call.failed()) {
-            store(call, union(sets, call.server.settings.setMaxIntsetEntries), "sunionstore");
+            store(call, union(sets, call.settings().setMaxIntsetEntries), "sunionstore");
         }
     }
 
     static void sdiff(Call call) {
         @Nullable SetValue[] sets = readSets(call, 1, call.argc());
         if (!call.failed()) {
-            SetCommands.replyMembers(call.out(), difference(sets, call.server.settings.setMaxIntsetEntries));
+            SetCommands.replyMembers(call.out(), difference(sets, call.settings().setMaxIntsetEntries));
         }
     }
 
     static void sdiffstore(Call call) {
         @Nullable SetValue[] sets = readSets(call, 2, call.argc());
         if (!call.failed()) {
-            store(call, difference(sets, call.server.settings.setMaxIntsetEntries), "sdiffstore");
+            store(call, difference(sets, call.settings().setMaxIntsetEntries), "sdiffstore");
         }
     }
 

@@ -17,8 +17,8 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.family.key.ScanOptions;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.SetValue;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
@@ -219,7 +219,7 @@ public final class SetCommands {
             set = SetValue.forMember(args.array(2), args.offset(2), args.length(2));
             call.put(1, set);
         }
-        int intsetEntriesMax = call.server.settings.setMaxIntsetEntries;
+        int intsetEntriesMax = call.settings().setMaxIntsetEntries;
         int added = 0;
         for (int i = 2; i < args.count(); i++) {
             if (set.add(args.array(i), args.offset(i), args.length(i), intsetEntriesMax)) {
@@ -340,7 +340,7 @@ public final class SetCommands {
             destination = SetValue.forMember(args.array(3), args.offset(3), args.length(3));
             call.put(2, destination);
         }
-        if (destination.add(args.array(3), args.offset(3), args.length(3), call.server.settings.setMaxIntsetEntries)) {
+        if (destination.add(args.array(3), args.offset(3), args.length(3), call.settings().setMaxIntsetEntries)) {
             call.modified(2, NotifyClass.SET, "sadd");
         }
         call.out().integer(1);
@@ -396,10 +396,10 @@ public final class SetCommands {
     }
 
     private static void propagateRemoval(Call call, byte[] member) {
-        call.propagateWords(3);
-        call.word(SREM);
-        call.wordArg(1);
-        call.word(member);
+        call.propagation().begin(3);
+        call.propagation().arg(SREM);
+        call.propagation().copyArg(1);
+        call.propagation().arg(member);
     }
 
     private static void popAll(Call call, SetValue set) {
@@ -407,7 +407,7 @@ public final class SetCommands {
         replyMembers(call.out(), set);
         call.db().remove(key, 0, key.length);
         call.notifyOnly(1, NotifyClass.GENERIC, "del");
-        call.propagate(DEL, key);
+        call.propagation().command(DEL, key);
     }
 
     private static void popSome(Call call, SetValue set, int count) {
@@ -419,7 +419,7 @@ public final class SetCommands {
             propagateRemoval(call, member);
         }
         if (remaining * REBUILD_FACTOR <= count) {
-            set.rebuild(call.server.settings.setMaxIntsetEntries);
+            set.rebuild(call.settings().setMaxIntsetEntries);
         }
     }
 

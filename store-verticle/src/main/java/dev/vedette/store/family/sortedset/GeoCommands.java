@@ -235,7 +235,7 @@ public final class GeoCommands {
         if (zadd != null) {
             SortedSetCommands.put(call, zadd, first, options, countsChanges);
             if (call.changes() > 0) {
-                call.propagate(zadd.toArrays());
+                call.propagation().command(zadd.toArrays());
             }
         }
     }

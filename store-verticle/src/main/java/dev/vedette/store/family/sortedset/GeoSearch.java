@@ -2,8 +2,8 @@ package dev.vedette.store.family.sortedset;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
-import dev.vedette.store.command.Settings;
+import dev.vedette.store.instance.Settings;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.ScoredMembers;
 import dev.vedette.store.keyspace.value.SortedSetValue;
 import dev.vedette.store.session.Args;
@@ -364,7 +364,7 @@ final class GeoSearch {
             double score = storesDistance ? match.meters / metersOfUnit : match.score;
             result.add(match.member, 0, match.member.length, score);
         }
-        Settings limits = call.server.settings;
+        Settings limits = call.settings();
         SortedSetValue value = result.toValue(limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);
         call.storeOrRemove(storeArg, value, NotifyClass.ZSET, form.isSearch() ? "geosearchstore" : "georadiusstore");
         call.addChanges(Math.max(0, places.size() - 1));

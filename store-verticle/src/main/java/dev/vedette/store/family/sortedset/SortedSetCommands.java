@@ -16,9 +16,9 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
-import dev.vedette.store.command.Settings;
 import dev.vedette.store.family.key.ScanOptions;
+import dev.vedette.store.instance.Settings;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.SortedSetValue;
 import dev.vedette.store.keyspace.value.SortedSetValue.Outcome;
 import dev.vedette.store.session.Args;
@@ -293,7 +293,7 @@ public final class SortedSetCommands {
             return;
         }
         boolean increments = (options & SortedSetValue.INCR) != 0;
-        Settings limits = call.server.settings;
+        Settings limits = call.settings();
         if (set == null) {
             if ((options & SortedSetValue.XX) != 0) {
                 replyRefused(call.out(), increments);

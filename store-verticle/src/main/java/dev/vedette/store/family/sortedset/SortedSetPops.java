@@ -2,7 +2,7 @@ package dev.vedette.store.family.sortedset;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.keyspace.value.SortedSetValue;
 import dev.vedette.store.session.Args;
@@ -130,11 +130,11 @@ final class SortedSetPops {
                 out.array(taken);
             }
             SortedSetPops.take(call, key, set, taken, max, count > 0);
-            call.propagateWords(count == 0 ? 2 : 3);
-            call.word(max ? ZPOPMAX : ZPOPMIN);
-            call.wordArg(key);
+            call.propagation().begin(count == 0 ? 2 : 3);
+            call.propagation().arg(max ? ZPOPMAX : ZPOPMIN);
+            call.propagation().copyArg(key);
             if (count > 0) {
-                call.wordInteger(taken);
+                call.propagation().integer(taken);
             }
         }
 

@@ -11,8 +11,8 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
-import dev.vedette.store.command.Settings;
+import dev.vedette.store.instance.Settings;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.ScoredMembers;
 import dev.vedette.store.keyspace.value.SortedSetValue;
 import dev.vedette.store.session.Args;
@@ -304,7 +304,7 @@ public final class SortedSetRangeCommands {
 
     /** Stores the result at the first key and replies with its size. */
     static void store(Call call, ScoredMembers result, String event) {
-        Settings limits = call.server.settings;
+        Settings limits = call.settings();
         SortedSetValue value = result.toValue(limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);
         call.storeOrRemove(1, value, NotifyClass.ZSET, event);
         call.out().integer(value.size());

@@ -46,42 +46,42 @@ final class ClaimPropagator {
         if (owner == null) {
             throw new IllegalStateException("pending entry has no owner");
         }
-        call.propagateWords(CLAIM_WORDS);
-        call.word(XCLAIM);
-        call.word(key);
-        call.word(group.name());
-        call.word(owner.name());
-        call.wordInteger(0);
-        call.word(EntryReplies.word(id));
-        call.word(TIME);
-        call.wordInteger(group.deliveredAtMillis(place));
-        call.word(RETRYCOUNT);
-        call.wordInteger(group.deliveries(place));
-        call.word(FORCE);
-        call.word(JUSTID);
-        call.word(LASTID);
-        call.word(EntryReplies.word(group.lastId()));
+        call.propagation().begin(CLAIM_WORDS);
+        call.propagation().arg(XCLAIM);
+        call.propagation().arg(key);
+        call.propagation().arg(group.name());
+        call.propagation().arg(owner.name());
+        call.propagation().integer(0);
+        call.propagation().arg(EntryReplies.word(id));
+        call.propagation().arg(TIME);
+        call.propagation().integer(group.deliveredAtMillis(place));
+        call.propagation().arg(RETRYCOUNT);
+        call.propagation().integer(group.deliveries(place));
+        call.propagation().arg(FORCE);
+        call.propagation().arg(JUSTID);
+        call.propagation().arg(LASTID);
+        call.propagation().arg(EntryReplies.word(group.lastId()));
     }
 
     /** Propagates the group's last delivered ID as XGROUP SETID. Used when no XCLAIM carries it. */
     void lastId() {
-        call.propagateWords(SETID_WORDS);
-        call.word(XGROUP);
-        call.word(SETID);
-        call.word(key);
-        call.word(group.name());
-        call.word(EntryReplies.word(group.lastId()));
-        call.word(ENTRIESREAD);
-        call.wordInteger(group.entriesRead());
+        call.propagation().begin(SETID_WORDS);
+        call.propagation().arg(XGROUP);
+        call.propagation().arg(SETID);
+        call.propagation().arg(key);
+        call.propagation().arg(group.name());
+        call.propagation().arg(EntryReplies.word(group.lastId()));
+        call.propagation().arg(ENTRIESREAD);
+        call.propagation().integer(group.entriesRead());
     }
 
     /** Propagates XGROUP CREATECONSUMER. Used when no XCLAIM will create the consumer. */
     void consumer(byte[] name) {
-        call.propagateWords(CREATE_WORDS);
-        call.word(XGROUP);
-        call.word(CREATECONSUMER);
-        call.word(key);
-        call.word(group.name());
-        call.word(name);
+        call.propagation().begin(CREATE_WORDS);
+        call.propagation().arg(XGROUP);
+        call.propagation().arg(CREATECONSUMER);
+        call.propagation().arg(key);
+        call.propagation().arg(group.name());
+        call.propagation().arg(name);
     }
 }

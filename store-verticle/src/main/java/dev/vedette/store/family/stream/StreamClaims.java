@@ -240,7 +240,7 @@ public final class StreamClaims {
         if (call.failed()) {
             return;
         }
-        call.propagateNothing();
+        call.propagation().suppress();
         StreamGroup group = groupForChange(call);
         new Claim(call, group, options.justId).run(options);
     }
@@ -423,7 +423,7 @@ public final class StreamClaims {
             failNoGroup(call);
             return;
         }
-        call.propagateNothing();
+        call.propagation().suppress();
         autoclaim(call, start, idleMin, count, justId);
     }
 

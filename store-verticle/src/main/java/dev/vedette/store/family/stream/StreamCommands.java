@@ -11,8 +11,8 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
-import dev.vedette.store.command.Settings;
+import dev.vedette.store.instance.Settings;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.StreamCursor;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
@@ -114,7 +114,7 @@ public final class StreamCommands {
             call.fail("ERR Elements are too large to be stored");
             return;
         }
-        Settings settings = call.server.settings;
+        Settings settings = call.settings();
         if (present == null) {
             call.put(1, stream);
         }
@@ -182,16 +182,16 @@ public final class StreamCommands {
         if (given == null && !trimming.isApproximate()) {
             return;
         }
-        call.propagateWords(call.argc());
+        call.propagation().begin(call.argc());
         for (int i = 0; i < call.argc(); i++) {
             if (given != null && i == trimming.end()) {
-                call.word(EntryReplies.word(given));
+                call.propagation().arg(EntryReplies.word(given));
             } else if (trimming.isApproximate() && i == trimming.boundArg() - 1) {
-                call.word(EQUALS);
+                call.propagation().arg(EQUALS);
             } else if (trimming.isApproximate() && i == trimming.boundArg()) {
-                call.word(trimming.bound(stream).getBytes(StandardCharsets.US_ASCII));
+                call.propagation().arg(trimming.bound(stream).getBytes(StandardCharsets.US_ASCII));
             } else {
-                call.wordArg(i);
+                call.propagation().copyArg(i);
             }
         }
     }

@@ -11,7 +11,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.command.KeySpec;
-import dev.vedette.store.command.NotifyClass;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.StreamConsumer;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
@@ -167,7 +167,7 @@ public final class StreamGroupCommands {
         if (stream == null) {
             stream = new StreamValue();
             call.put(2, stream);
-            call.server.keyChanges.touched(call.db(), call.bytes(2));
+            call.touched(2);
         }
         if (stream.createGroup(call.bytes(3), last, options.entriesRead) == null) {
             call.fail("BUSYGROUP Consumer Group name already exists");
@@ -238,8 +238,7 @@ public final class StreamGroupCommands {
             throw new IllegalStateException("consumer already exists");
         }
         call.addChanges(1);
-        call.server.keyChanges.publish(
-                NotifyClass.STREAM, "xgroup-createconsumer", key, call.db().number());
+        call.notifyOnly(key, NotifyClass.STREAM, "xgroup-createconsumer");
         return created;
     }
 

@@ -92,7 +92,7 @@ public final class StreamReads {
             return;
         }
         if (grouped) {
-            call.propagateNothing();
+            call.propagation().suppress();
         }
         if (readNow(call, request)) {
             return;

@@ -163,7 +163,7 @@ final class Trimming {
         } else if (limited && !approximate) {
             call.fail("ERR syntax error, LIMIT cannot be used without the special ~ option");
         } else if (!limited && approximate) {
-            long entries = BLOCKS_MAX * call.server.settings.streamNodeMaxEntries;
+            long entries = BLOCKS_MAX * call.settings().streamNodeMaxEntries;
             limit = entries <= 0 ? ENTRIES_DEFAULT : Math.min(entries, ENTRIES_MAX);
         }
     }

@@ -2,9 +2,9 @@ package dev.vedette.store.family.string;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.session.Args;
 import java.util.ArrayList;
 import java.util.List;

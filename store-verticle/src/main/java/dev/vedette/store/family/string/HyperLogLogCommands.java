@@ -17,9 +17,9 @@ import static dev.vedette.store.command.KeySpec.range;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.family.string.HyperLogLog.CorruptException;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.session.Args;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +112,7 @@ public final class HyperLogLogCommands {
     }
 
     private static int sparseBytesMax(Call call) {
-        return (int) Math.min(Integer.MAX_VALUE, call.server.config.getLong("hll-sparse-max-bytes"));
+        return call.settings().hllSparseMaxBytes;
     }
 
     // ------------------------------------------------------------------ commands

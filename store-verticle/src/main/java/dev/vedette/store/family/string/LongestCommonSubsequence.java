@@ -74,7 +74,7 @@ final class LongestCommonSubsequence {
         byte[] a = first == null ? new byte[0] : Entries.stringBytes(first);
         byte[] b = second == null ? new byte[0] : Entries.stringBytes(second);
         long cells = (a.length + 1L) * (b.length + 1L);
-        if (cells > call.server.settings.protoMaxBulkLen / Integer.BYTES) {
+        if (cells > call.settings().protoMaxBulkLen / Integer.BYTES) {
             call.fail("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
             return;
         }

@@ -21,9 +21,9 @@ import static dev.vedette.store.command.KeySpec.range;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.NotifyClass;
 import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.LongDoubles;
 import java.math.BigDecimal;
@@ -364,12 +364,12 @@ public final class StringCommands {
     }
 
     private static void propagateSetUntil(Call call, int valueArg, long expireAt) {
-        call.propagateWords(5);
-        call.word(SET);
-        call.wordArg(1);
-        call.wordArg(valueArg);
-        call.word(PXAT);
-        call.wordInteger(expireAt);
+        call.propagation().begin(5);
+        call.propagation().arg(SET);
+        call.propagation().copyArg(1);
+        call.propagation().copyArg(valueArg);
+        call.propagation().arg(PXAT);
+        call.propagation().integer(expireAt);
     }
 
     /** Propagates SET without its GET option, because replicas do not need the old value. */
@@ -381,10 +381,10 @@ public final class StringCommands {
                 kept--;
             }
         }
-        call.propagateWords(kept);
+        call.propagation().begin(kept);
         for (int i = 0; i < args.count(); i++) {
             if (i < 3 || !args.is(i, "get")) {
-                call.wordArg(i);
+                call.propagation().copyArg(i);
             }
         }
     }
@@ -404,10 +404,10 @@ public final class StringCommands {
             return;
         }
         store(call, 1, 2, -1);
-        call.propagateWords(3);
-        call.word(SET);
-        call.wordArg(1);
-        call.wordArg(2);
+        call.propagation().begin(3);
+        call.propagation().arg(SET);
+        call.propagation().copyArg(1);
+        call.propagation().copyArg(2);
     }
 
     private static void mset(Call call) {
@@ -470,35 +470,35 @@ public final class StringCommands {
         }
         call.replyString(entry);
         if (SetOptions.has(options, SetOptions.EXAT | SetOptions.PXAT) && call.isDue(expireAt)) {
-            remove(call, call.server.settings.lazyfreeLazyExpire);
+            remove(call, call.settings().lazyfreeLazyExpire);
         } else if (SetOptions.hasTime(options)) {
             call.setExpireAt(1, expireAt);
             call.modified(1, NotifyClass.GENERIC, "expire");
-            call.propagateWords(3);
-            call.word(PEXPIREAT);
-            call.wordArg(1);
-            call.wordInteger(expireAt);
+            call.propagation().begin(3);
+            call.propagation().arg(PEXPIREAT);
+            call.propagation().copyArg(1);
+            call.propagation().integer(expireAt);
         } else if (SetOptions.has(options, SetOptions.PERSIST) && Entries.expireAt(entry) >= 0) {
             call.setExpireAt(1, -1);
             call.modified(1, NotifyClass.GENERIC, "persist");
-            call.propagateWords(2);
-            call.word(PERSIST);
-            call.wordArg(1);
+            call.propagation().begin(2);
+            call.propagation().arg(PERSIST);
+            call.propagation().copyArg(1);
         }
     }
 
     private static void getdel(Call call) {
         if (replyOrNil(call) != null) {
-            remove(call, call.server.settings.lazyfreeLazyUserDel);
+            remove(call, call.settings().lazyfreeLazyUserDel);
         }
     }
 
     private static void remove(Call call, boolean lazily) {
         call.remove(1);
         call.modified(1, NotifyClass.GENERIC, "del");
-        call.propagateWords(2);
-        call.word(lazily ? UNLINK : DEL);
-        call.wordArg(1);
+        call.propagation().begin(2);
+        call.propagation().arg(lazily ? UNLINK : DEL);
+        call.propagation().copyArg(1);
     }
 
     // ------------------------------------------------------------------ changing a string in place
@@ -508,7 +508,7 @@ public final class StringCommands {
 
     /** Returns true if the length is within the limit. Commands from the master are exempt from proto-max-bulk-len. */
     static boolean holds(Call call, long length) {
-        return length <= (call.fromMaster() ? LENGTH_MAX : Math.min(LENGTH_MAX, call.server.settings.protoMaxBulkLen));
+        return length <= (call.fromMaster() ? LENGTH_MAX : Math.min(LENGTH_MAX, call.settings().protoMaxBulkLen));
     }
 
     private static boolean fits(Call call, long length, int more) {
@@ -521,7 +521,7 @@ public final class StringCommands {
 
     /** Returns true if there is memory for a string of this length. Otherwise replies with an OOM error. */
     static boolean hasMemory(Call call, long length) {
-        boolean has = length < MEMORY_CHECK_BYTES || call.fromMaster() || call.server.room.hasRoomFor(length);
+        boolean has = length < MEMORY_CHECK_BYTES || call.fromMaster() || call.hasRoomFor(length);
         if (!has) {
             call.fail(Errors.OOM);
         }
@@ -671,10 +671,10 @@ public final class StringCommands {
         call.db().setString(args.array(1), args.offset(1), args.length(1), text, 0, text.length, expireAt);
         call.modified(1, NotifyClass.STRING, "incrbyfloat");
         call.out().bulk(text);
-        call.propagateWords(4);
-        call.word(SET);
-        call.wordArg(1);
-        call.word(text);
-        call.word(KEEPTTL);
+        call.propagation().begin(4);
+        call.propagation().arg(SET);
+        call.propagation().copyArg(1);
+        call.propagation().arg(text);
+        call.propagation().arg(KEEPTTL);
     }
 }

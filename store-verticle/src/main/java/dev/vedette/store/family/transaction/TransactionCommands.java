@@ -10,62 +10,72 @@ import static dev.vedette.store.command.CommandFlag.STALE;
 import static dev.vedette.store.command.KeySpec.PROBE;
 import static dev.vedette.store.command.KeySpec.range;
 
+import dev.vedette.store.appendonly.AppendOnlyState;
+import dev.vedette.store.client.Watches;
 import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
-import java.util.ArrayList;
+import dev.vedette.store.session.Transaction;
 import java.util.List;
 
 /** MULTI, EXEC, DISCARD, WATCH, UNWATCH. */
 public final class TransactionCommands {
 
-    public static final List<Command> FAMILY = List.of(
-            command("discard", "Abandons a transaction and drops its queued commands.")
-                    .since("2.0.0")
-                    .complexity("O(N) for N queued commands.")
-                    .group("transactions")
-                    .arity(1)
-                    .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                    .acl(AclCategory.TRANSACTION)
-                    .runs(TransactionCommands::discard),
-            command("exec", "Runs the commands queued since MULTI atomically.")
-                    .since("1.2.0")
-                    .complexity("The sum of the queued commands.")
-                    .group("transactions")
-                    .arity(1)
-                    .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG)
-                    .acl(AclCategory.TRANSACTION)
-                    .runs(TransactionCommands::exec),
-            command("multi", "Starts a transaction: later commands are queued until EXEC.")
-                    .since("1.2.0")
-                    .complexity("O(1)")
-                    .group("transactions")
-                    .arity(1)
-                    .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                    .acl(AclCategory.TRANSACTION)
-                    .runs(TransactionCommands::multi),
-            command("unwatch", "Stops watching all keys.")
-                    .since("2.2.0")
-                    .complexity("O(1)")
-                    .group("transactions")
-                    .arity(1)
-                    .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                    .acl(AclCategory.TRANSACTION)
-                    .runs(TransactionCommands::unwatch),
-            command("watch", "Watches keys, so that the next EXEC aborts if one of them changes.")
-                    .since("2.2.0")
-                    .complexity("O(N) for N keys.")
-                    .group("transactions")
-                    .arity(-2)
-                    .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                    .acl(AclCategory.TRANSACTION)
-                    .keys(range(1, -1, 1, PROBE))
-                    .runs(TransactionCommands::watch));
+    private final AppendOnlyState aofState;
+    private final Watches watches;
 
-    private TransactionCommands() {}
+    public TransactionCommands(AppendOnlyState aofState, Watches watches) {
+        this.aofState = aofState;
+        this.watches = watches;
+    }
+
+    public List<Command> family() {
+        return List.of(
+                command("discard", "Abandons a transaction and drops its queued commands.")
+                        .since("2.0.0")
+                        .complexity("O(N) for N queued commands.")
+                        .group("transactions")
+                        .arity(1)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                        .acl(AclCategory.TRANSACTION)
+                        .runs(this::discard),
+                command("exec", "Runs the commands queued since MULTI atomically.")
+                        .since("1.2.0")
+                        .complexity("The sum of the queued commands.")
+                        .group("transactions")
+                        .arity(1)
+                        .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG)
+                        .acl(AclCategory.TRANSACTION)
+                        .runs(this::exec),
+                command("multi", "Starts a transaction: later commands are queued until EXEC.")
+                        .since("1.2.0")
+                        .complexity("O(1)")
+                        .group("transactions")
+                        .arity(1)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                        .acl(AclCategory.TRANSACTION)
+                        .runs(TransactionCommands::multi),
+                command("unwatch", "Stops watching all keys.")
+                        .since("2.2.0")
+                        .complexity("O(1)")
+                        .group("transactions")
+                        .arity(1)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                        .acl(AclCategory.TRANSACTION)
+                        .runs(this::unwatch),
+                command("watch", "Watches keys, so that the next EXEC aborts if one of them changes.")
+                        .since("2.2.0")
+                        .complexity("O(N) for N keys.")
+                        .group("transactions")
+                        .arity(-2)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                        .acl(AclCategory.TRANSACTION)
+                        .keys(range(1, -1, 1, PROBE))
+                        .runs(this::watch));
+    }
 
     private static void multi(Call call) {
         Session session = call.session();
@@ -73,31 +83,29 @@ public final class TransactionCommands {
             call.fail("ERR MULTI calls can not be nested");
             return;
         }
-        session.transaction = new ArrayList<>();
-        session.transactionAnyFlags = 0;
-        session.transactionCommonFlags = -1;
+        session.transaction = new Transaction();
         call.out().ok();
     }
 
-    private static void discard(Call call) {
+    private void discard(Call call) {
         if (!call.session().inTransaction()) {
             call.fail("ERR DISCARD without MULTI");
             return;
         }
-        call.dispatcher().discard(call.session());
+        watches.endTransaction(call.session());
         call.out().ok();
     }
 
-    private static void exec(Call call) {
+    private void exec(Call call) {
         Session session = call.session();
-        List<Args> queued = session.transaction;
-        if (queued == null) {
+        Transaction transaction = session.transaction;
+        if (transaction == null) {
             call.fail("ERR EXEC without MULTI");
             return;
         }
-        boolean broken = session.transactionBroken;
-        if (broken || session.watchBroken || watchedKeyExpired(call)) {
-            call.dispatcher().discard(session);
+        boolean broken = transaction.isAborted();
+        if (broken || session.isWatchBroken() || watchedKeyExpired(call)) {
+            watches.endTransaction(session);
             if (broken) {
                 call.fail(Errors.EXECABORT);
             } else {
@@ -105,36 +113,36 @@ public final class TransactionCommands {
             }
             return;
         }
-        call.server.watches.unwatch(session);
-        call.out().array(queued.size());
-        call.server.appendOnly.inTransaction = true;
-        for (Args args : queued) {
-            call.dispatcher().executeQueued(session, args);
+        watches.unwatch(session);
+        call.out().array(transaction.queued().size());
+        aofState.inTransaction = true;
+        for (Args args : transaction.queued()) {
+            call.dispatcher().runner().executeQueued(session, args);
         }
-        call.server.appendOnly.inTransaction = false;
-        call.dispatcher().discard(session);
+        aofState.inTransaction = false;
+        watches.endTransaction(session);
     }
 
-    private static boolean watchedKeyExpired(Call call) {
-        return call.server.watches.expiredSince(call.session(), call.server.keyspace::database);
+    private boolean watchedKeyExpired(Call call) {
+        return watches.expiredSince(call.session(), call.keyspace()::database);
     }
 
-    private static void watch(Call call) {
+    private void watch(Call call) {
         Session session = call.session();
         if (session.inTransaction()) {
             call.fail("ERR WATCH inside MULTI is not allowed");
             return;
         }
-        if (!session.watchBroken) {
+        if (!session.isWatchBroken()) {
             for (int i = 1; i < call.argc(); i++) {
-                call.server.watches.watch(session, call.db(), call.bytes(i));
+                watches.watch(session, call.db(), call.bytes(i));
             }
         }
         call.out().ok();
     }
 
-    private static void unwatch(Call call) {
-        call.server.watches.unwatch(call.session());
+    private void unwatch(Call call) {
+        watches.unwatch(call.session());
         call.out().ok();
     }
 }

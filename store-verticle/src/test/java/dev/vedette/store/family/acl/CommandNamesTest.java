@@ -51,7 +51,7 @@ class CommandNamesTest {
                 .filter(name -> !name.contains("|"))
                 .map(name -> "rename-command " + name.toUpperCase(Locale.ROOT) + " \"\"")
                 .toArray(String[]::new);
-        assertTrue(new MemoryServer(lines).state.commands.all().isEmpty());
+        assertTrue(new MemoryServer(lines).store.commands.all().isEmpty());
     }
 
     @Test

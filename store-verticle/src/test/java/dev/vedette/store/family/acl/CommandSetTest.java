@@ -16,7 +16,7 @@ class CommandSetTest {
 
     private static final int SEEDS = 400;
 
-    private final CommandCatalog catalog = new CommandCatalog(new MemoryServer().state.commands.declared());
+    private final CommandCatalog catalog = new CommandCatalog(new MemoryServer().store.commands.declared());
 
     @Test
     void descriptionMakesTheSameSet() {

@@ -67,7 +67,7 @@ class RestoreChangesTest {
     @Test
     void aTimeFromNowBecomesAbsolute() throws RespFormatException {
         restore("5000", "REPLACE");
-        long at = server.state.nowMillis() + 5000;
+        long at = server.store.instance.clock.nowMillis() + 5000;
         assertEquals(List.of("RESTORE key " + at + " <payload> REPLACE ABSTTL"), changes());
     }
 

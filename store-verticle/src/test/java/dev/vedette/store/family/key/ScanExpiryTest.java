@@ -19,7 +19,7 @@ class ScanExpiryTest {
         client.command("SET", "a", "1", "PX", "5");
         client.command("SET", "b", "1", "PX", "5");
         server.takeChanges();
-        server.state.settings.activeExpire = false;
+        server.store.instance.settings.activeExpire = false;
         server.advance(10);
         client.command(command.split(" "));
         String changes = new String(server.takeChanges(), StandardCharsets.US_ASCII);

@@ -25,7 +25,7 @@ class ShutdownTest {
 
     private void replicaAt(MemoryServer server, long offset) {
         server.store.reports.take(new ReplicaProgress(
-                99, "10.0.0.1", 6380, ReplicaStatus.ONLINE, offset, -1, server.state.nowMillis(), 0));
+                99, "10.0.0.1", 6380, ReplicaStatus.ONLINE, offset, -1, server.store.instance.clock.nowMillis(), 0));
     }
 
     @Test
@@ -47,7 +47,7 @@ class ShutdownTest {
         told.client().command("SHUTDOWN", "NOSAVE", "NOW");
         assertTrue(told.hasEnded());
         MemoryServer loading = new MemoryServer("dir " + folder, "save 60 1");
-        loading.state.persistence.loading = true;
+        loading.store.dataset.persistence.loading = true;
         loading.store.shutdown.begin(Set.of(Shutdown.Option.SAVE));
         assertTrue(loading.hasEnded());
         assertFalse(Files.exists(folder.resolve("dump.rdb")));
@@ -65,7 +65,7 @@ class ShutdownTest {
         assertNull(other.command("SET", "k", "w"), "paused");
         server.advance(500);
         assertFalse(server.hasEnded());
-        replicaAt(server, server.state.changes.offset());
+        replicaAt(server, server.store.dataset.changes.offset());
         server.advance(200);
         assertTrue(server.hasEnded());
     }

@@ -20,7 +20,7 @@ class CommandSyntaxTest {
     @Test
     void theLeastNumberOfArgumentsIsTheArity() {
         Set<String> wrong = new TreeSet<>();
-        for (Command command : new MemoryServer().state.commands.declared()) {
+        for (Command command : new MemoryServer().store.commands.declared()) {
             int words = command.parent() == null ? 1 : 2;
             int least = words + least(CommandSyntax.of(command.fullName()).arguments);
             if (command.handler() != null && least != Math.abs(command.arity())) {

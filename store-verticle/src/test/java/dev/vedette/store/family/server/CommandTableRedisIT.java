@@ -53,7 +53,7 @@ class CommandTableRedisIT {
     void everyCommandIsDeclaredAsInRedis() throws Exception {
         MemoryServer server = new MemoryServer();
         try (RealRedis redis = RealRedis.start(folder)) {
-            for (Command command : server.state.commands.all()) {
+            for (Command command : server.store.commands.all()) {
                 if (command.since().compareTo(FIRST_UNKNOWN) >= 0) {
                     continue;
                 }

@@ -57,7 +57,7 @@ class ObservationTest {
             })
     void secretsOfOthersAreHidden(String line) {
         Args args = Args.of(line.split(" "));
-        Command command = Objects.requireNonNull(server.state.commands.resolve(args));
+        Command command = Objects.requireNonNull(server.store.commands.resolve(args));
         List<String> shown = new ArrayList<>();
         for (int i = 0; i < args.count(); i++) {
             shown.add(command.isSecret(args, i) ? "*" : args.text(i));
@@ -71,7 +71,7 @@ class ObservationTest {
         waiting.command("CLIENT", "SETNAME", "waiter");
         client.command("SLOWLOG", "RESET");
         waiting.command("BLPOP", "q", "0");
-        assertEquals(1, server.state.slowLog.size(), "only SLOWLOG RESET");
+        assertEquals(1, server.store.slowLog.size(), "only SLOWLOG RESET");
         client.command("RPUSH", "q", "x");
         List<Reply> log = elements(client.command("SLOWLOG", "GET"));
         assertEquals(List.of("BLPOP", "q", "0"), words(log.get(0)));
@@ -83,17 +83,17 @@ class ObservationTest {
     void delaysAreKeptBySecond() {
         // Beyond what a busy machine can make of a real command.
         client.command("CONFIG", "SET", "latency-monitor-threshold", "100000");
-        server.state.latency.add("command", 99_000, 1_000);
-        server.state.latency.add("command", 150_000, 1_000);
-        server.state.latency.add("command", 120_000, 1_999);
-        server.state.latency.add("command", 110_000, 2_000);
+        server.store.latency.add("command", 99_000, 1_000);
+        server.store.latency.add("command", 150_000, 1_000);
+        server.store.latency.add("command", 120_000, 1_999);
+        server.store.latency.add("command", 110_000, 2_000);
         assertEquals(
                 "[[1, 150000], [2, 110000]]",
                 show(Objects.requireNonNull(client.command("LATENCY", "HISTORY", "command"))));
         assertEquals(
                 "[[command, 2, 110000, 150000]]", show(Objects.requireNonNull(client.command("LATENCY", "LATEST"))));
         for (int second = 0; second < 500; second++) {
-            server.state.latency.add("command", 200_000, second * 1000L);
+            server.store.latency.add("command", 200_000, second * 1000L);
         }
         assertEquals(
                 160, elements(client.command("LATENCY", "HISTORY", "command")).size());
@@ -107,13 +107,13 @@ class ObservationTest {
 
     @Test
     void usedMemoryFollowsTheData() {
-        long before = server.state.memory.usedBytes();
+        long before = server.store.memory.usage.usedBytes();
         client.command("DEBUG", "POPULATE", "1000", "key", "1000");
-        long after = server.state.memory.usedBytes();
+        long after = server.store.memory.usage.usedBytes();
         assertTrue(after - before > 1_000_000 && after - before < 1_300_000, "grew by " + (after - before));
         client.command("FLUSHALL");
-        assertEquals(before, server.state.memory.usedBytes());
-        assertEquals(after, server.state.memory.peakBytes());
+        assertEquals(before, server.store.memory.usage.usedBytes());
+        assertEquals(after, server.store.memory.usage.peakBytes());
         assertTrue(Objects.requireNonNull(Objects.requireNonNull(client.command("MEMORY", "DOCTOR"))
                         .text())
                 .contains("too little data"));

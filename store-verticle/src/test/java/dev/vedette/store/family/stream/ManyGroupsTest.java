@@ -20,7 +20,7 @@ class ManyGroupsTest {
             long[] bytes = new long[GROUPS];
             for (int i = 0; i < GROUPS; i++) {
                 client.command("XGROUP", "CREATE", "x", "g" + (GROUPS + i), "0", "MKSTREAM");
-                bytes[i] = server.state.keyspace.dataBytes();
+                bytes[i] = server.store.dataset.keyspace.dataBytes();
             }
             assertEquals((bytes[800] - bytes[0]) / 800.0, (bytes[GROUPS - 1] - bytes[0]) / (GROUPS - 1.0), 1);
         });

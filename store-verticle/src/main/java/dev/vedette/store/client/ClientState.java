@@ -1,0 +1,36 @@
+package dev.vedette.store.client;
+
+import dev.vedette.store.instance.Clock;
+import dev.vedette.store.instance.Settings;
+import dev.vedette.store.session.Session;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** The connected clients, and the tables of their watches, waits, subscriptions and pauses. */
+public final class ClientState {
+
+    public final ClientRegistry registry = new ClientRegistry();
+    public final Watches watches = new Watches();
+    public final KeyWaits keyWaits = new KeyWaits();
+    public final PubSub pubSub = new PubSub();
+    /** Clients that sent MONITOR. */
+    public final Set<Session> monitors = new LinkedHashSet<>();
+
+    public final Tracking tracking;
+    public final Pauses pauses;
+    public final Migrations migrations;
+
+    public ClientState(Clock clock, Settings settings) {
+        tracking = new Tracking(registry, clock, settings);
+        pauses = new Pauses(clock, registry);
+        migrations = new Migrations(pauses);
+    }
+
+    /** Removes the client's watches, subscriptions, tracking and monitoring. */
+    public void release(Session session) {
+        watches.unwatch(session);
+        pubSub.remove(session);
+        tracking.disable(session);
+        monitors.remove(session);
+    }
+}

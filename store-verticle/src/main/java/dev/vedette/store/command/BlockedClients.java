@@ -1,0 +1,310 @@
+package dev.vedette.store.command;
+
+import dev.vedette.store.client.KeyWaits;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Clock;
+import dev.vedette.store.instance.Timers;
+import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.session.ByteKey;
+import dev.vedette.store.session.Session;
+import dev.vedette.store.session.WatchedKey;
+import java.util.ArrayDeque;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Blocks clients, times them out, and serves and resumes them when their keys become ready. */
+public final class BlockedClients {
+
+    /** Tries to serve a blocked client from a key. */
+    @FunctionalInterface
+    public interface Attempt {
+        /**
+         * Runs on behalf of the blocked client while the key holds a value of the awaited type. The call has the
+         * arguments of the command that blocked.
+         *
+         * @return true if the client was served, with the reply written and changes reported to the call
+         */
+        boolean serve(Call call, byte[] key);
+    }
+
+    /** Writes the reply for a timeout. */
+    @FunctionalInterface
+    public interface TimeoutReply {
+        void write(Session session);
+    }
+
+    /** Approximate bookkeeping overhead per awaited key, excluding its name. */
+    private static final int WAITED_KEY_BYTES = 250;
+
+    private final Clock clock;
+    private final Dataset dataset;
+    private final KeyWaits keyWaits;
+    private final CommandTable commands;
+    private final CommandRunner runner;
+    private final CommandRecorder recorder;
+    private final Scripts scripts;
+
+    /** Unblocked clients, whose pending commands run after the current command finishes. */
+    private final ArrayDeque<Session> unblocked = new ArrayDeque<>();
+
+    private final IdentityHashMap<Session.Wait, Timers.Timer> deadlines = new IdentityHashMap<>();
+    private boolean serving;
+    private boolean resuming;
+
+    BlockedClients(
+            Clock clock,
+            Dataset dataset,
+            KeyWaits keyWaits,
+            CommandTable commands,
+            CommandRunner runner,
+            CommandRecorder recorder,
+            Scripts scripts) {
+        this.clock = clock;
+        this.dataset = dataset;
+        this.keyWaits = keyWaits;
+        this.commands = commands;
+        this.runner = runner;
+        this.recorder = recorder;
+        this.scripts = scripts;
+    }
+
+    /** Blocks the client and starts its timeout. */
+    void block(Session session, Session.Wait wait) {
+        session.waiting = wait;
+        if (wait.deadlineMillis() != Long.MAX_VALUE) {
+            scheduleDeadline(session, wait, Math.max(1, wait.deadlineMillis() - clock.nowMillis()));
+        }
+    }
+
+    /** See {@link Call#waitForKeys}. */
+    void blockOnKeys(
+            Call call,
+            List<byte[]> names,
+            ValueType type,
+            long deadlineMillis,
+            Attempt attempt,
+            TimeoutReply timeoutReply,
+            @Nullable String lossError) {
+        Session session = call.session();
+        Command command = call.command();
+        Args args = call.args().copy();
+        int database = call.db().number();
+        List<ByteKey> keys = names.stream().map(ByteKey::new).distinct().toList();
+        long heldBytes = args.heldBytes() + (long) WAITED_KEY_BYTES * keys.size();
+
+        final class BlockedCommand implements Session.Wait, KeyWaits.KeyWait {
+            @Override
+            public int database() {
+                return database;
+            }
+
+            @Override
+            public List<ByteKey> keys() {
+                return keys;
+            }
+
+            @Override
+            public boolean failsOnLoss() {
+                return lossError != null;
+            }
+
+            @Override
+            public boolean retry(KeyWaits.Ready ready, @Nullable Object entry) {
+                if (session.waiting != this) {
+                    return false;
+                }
+                if (entry != null && Entries.type(entry) == type) {
+                    return ready.mayServe() && serve(session, command, args, attempt, ready.place());
+                }
+                if (lossError != null) {
+                    endWait(session, lossError);
+                }
+                return lossError != null;
+            }
+
+            @Override
+            public long heldBytes() {
+                return heldBytes;
+            }
+
+            @Override
+            public long deadlineMillis() {
+                return deadlineMillis;
+            }
+
+            @Override
+            public void timedOut(Session client) {
+                timeoutReply.write(client);
+            }
+
+            @Override
+            public void cancel(Session client) {
+                keyWaits.remove(this);
+            }
+        }
+        BlockedCommand wait = new BlockedCommand();
+        keyWaits.add(wait);
+        block(session, wait);
+    }
+
+    /**
+     * Completes a command that blocked with {@link Call#waitFor}. Must be called outside any command.
+     *
+     * @param reply writes the reply
+     * @param nanos the command's execution time, for statistics
+     */
+    public void completeWait(Session session, Command command, Args args, Runnable reply, long nanos) {
+        long errors = session.replies().errors();
+        long sequence = dataset.changes.sequence();
+        session.replies().beginReply();
+        reply.run();
+        session.replies().endReply();
+        recorder.served(session, command, args, nanos, errors);
+        endUnit(session, sequence);
+        endWait(session);
+        afterCommand();
+    }
+
+    private void endUnit(Session session, long sequenceBefore) {
+        dataset.changes.endUnit(true);
+        session.writeOffset = dataset.changes.offset();
+        runner.mayHaveWritten(session, sequenceBefore, true);
+    }
+
+    /** Runs deferred script work and serves the clients that a command unblocked. Does nothing while a script is busy. */
+    void afterCommand() {
+        if (scripts.isBusy()) {
+            return;
+        }
+        scripts.settle();
+        if (keyWaits.hasReady()) {
+            serveReadyKeys();
+        }
+        resumeUnblocked();
+    }
+
+    private void scheduleDeadline(Session session, Session.Wait wait, long delay) {
+        deadlines.put(wait, clock.after(delay, () -> {
+            deadlines.remove(wait);
+            if (session.waiting == wait) {
+                long left = wait.deadlineMillis() - clock.tick();
+                if (left > 0) {
+                    scheduleDeadline(session, wait, left);
+                } else {
+                    wait.timedOut(session);
+                    endWait(session);
+                }
+            }
+        }));
+    }
+
+    /** Ends the wait without a reply. */
+    void cancel(Session session, Session.Wait wait) {
+        session.waiting = null;
+        Timers.Timer deadline = deadlines.remove(wait);
+        if (deadline != null) {
+            deadline.cancel();
+        }
+        wait.cancel(session);
+    }
+
+    /**
+     * Unblocks a client whose reply has been written. Its pending commands run after the current command, and after all
+     * other clients that the current command unblocks have been served.
+     */
+    public void endWait(Session session) {
+        Session.Wait wait = session.waiting;
+        if (wait != null) {
+            cancel(session, wait);
+            session.replies().setMuted(session.options.replyOff);
+            session.push();
+            unblocked.add(session);
+            resumeUnblocked();
+        }
+    }
+
+    /** Like {@link #endWait}, but first writes an error reply. */
+    public void endWait(Session session, String error) {
+        if (session.waiting != null) {
+            recorder.replyError(session, error);
+            Command command = commands.get(session.lastCommand);
+            if (command != null) {
+                command.stats.failed++;
+            }
+            endWait(session);
+        }
+    }
+
+    private void resumeUnblocked() {
+        if (unblocked.isEmpty() || runner.isRunning() || serving || resuming) {
+            return;
+        }
+        resuming = true;
+        try {
+            for (Session next = unblocked.poll(); next != null; next = unblocked.poll()) {
+                next.connection().resume();
+            }
+        } finally {
+            resuming = false;
+        }
+    }
+
+    /** Serves the clients that are blocked on ready keys, oldest first, until no key is ready. */
+    public void serveReadyKeys() {
+        if (serving) {
+            return;
+        }
+        serving = true;
+        try {
+            while (keyWaits.hasReady()) {
+                serveFrom(keyWaits.nextReady());
+            }
+        } finally {
+            serving = false;
+        }
+        // The lookups may have expired a key, whose deletion must be propagated.
+        dataset.changes.endUnit(true);
+        resumeUnblocked();
+    }
+
+    private void serveFrom(KeyWaits.Ready ready) {
+        // Refresh the time: the key may have expired during the command that made it ready.
+        clock.tick();
+        WatchedKey place = ready.place();
+        byte[] key = place.key().bytes();
+        int passed = 0;
+        Iterator<KeyWaits.KeyWait> waits = keyWaits.waitsFor(place, passed);
+        while (waits.hasNext()) {
+            Object entry = dataset.keyspace.database(place.database()).peek(key, 0, key.length);
+            if (entry == null && !keyWaits.hasWaitsThatFailOnDelete()) {
+                return;
+            }
+            if (waits.next().retry(ready, entry)) {
+                waits = keyWaits.waitsFor(place, passed);
+            } else {
+                passed++;
+            }
+        }
+    }
+
+    private boolean serve(Session session, Command command, Args args, Attempt attempt, WatchedKey place) {
+        int selected = session.database;
+        session.database = place.database();
+        long errors = session.replies().errors();
+        long sequence = dataset.changes.sequence();
+        long start = System.nanoTime();
+        boolean served =
+                runner.retry(session, command, args, attempt, place.key().bytes());
+        session.database = selected;
+        endUnit(session, sequence);
+        if (served) {
+            recorder.served(session, command, args, System.nanoTime() - start, errors);
+            endWait(session);
+        }
+        return served;
+    }
+}

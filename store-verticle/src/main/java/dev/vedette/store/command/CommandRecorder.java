@@ -1,0 +1,127 @@
+package dev.vedette.store.command;
+
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.LatencyMonitor;
+import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.stats.SlowLog;
+import dev.vedette.syntax.Quoting;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Records executed commands in the statistics, the slow log and the latency monitor, and sends all non-admin commands
+ * to MONITOR clients.
+ */
+public final class CommandRecorder {
+
+    private final Instance instance;
+    private final Set<Session> monitors;
+    private final ServerStats stats;
+    private final SlowLog slowLog;
+    private final LatencyMonitor latency;
+
+    public CommandRecorder(
+            Instance instance, Set<Session> monitors, ServerStats stats, SlowLog slowLog, LatencyMonitor latency) {
+        this.instance = instance;
+        this.monitors = monitors;
+        this.stats = stats;
+        this.slowLog = slowLog;
+        this.latency = latency;
+    }
+
+    /** Sends a script to monitors before the commands that it calls. Other commands are sent after they run. */
+    void starting(Session session, Command command, Args args) {
+        if (!monitors.isEmpty() && command.has(CommandFlag.SKIP_MONITOR)) {
+            feedMonitors(session, command, args);
+        }
+    }
+
+    /** Called after the handler returns, even if it blocked the client. */
+    void ran(Session session, Command command, Args args, long nanos) {
+        command.stats.calls++;
+        command.stats.microseconds += nanos / 1000;
+        stats.commandsProcessed++;
+        if (!monitors.isEmpty() && !command.has(CommandFlag.ADMIN) && !command.has(CommandFlag.SKIP_MONITOR)) {
+            feedMonitors(session, command, args);
+        }
+        if (session.waiting == null) {
+            recordDuration(session, command, args, nanos);
+        }
+    }
+
+    /** Called when a blocked command completes. {@code nanos} excludes the time spent blocked. */
+    void served(Session session, Command command, Args args, long nanos, long errorsBefore) {
+        command.stats.microseconds += nanos / 1000;
+        if (session.replies().errors() != errorsBefore) {
+            failed(session, command);
+        }
+        recordDuration(session, command, args, nanos);
+    }
+
+    /** Counts the error that the command has just replied with. */
+    void failed(Session session, Command command) {
+        command.stats.failed++;
+        if (!session.replies().isLastErrorCounted()) {
+            stats.countError(session.replies().lastError());
+        }
+    }
+
+    /** Writes an error reply outside a handler, and counts it. */
+    void replyError(Session session, String error) {
+        session.replies().error(error);
+        stats.countError(error);
+    }
+
+    private void recordDuration(Session session, Command command, Args args, long nanos) {
+        if (instance.settings.latencyTracking) {
+            command.stats.track(nanos);
+        }
+        long slower = instance.settings.slowlogSlowerThanMicros;
+        if (slower >= 0
+                && nanos / 1000 >= slower
+                && instance.settings.slowlogMaxLen > 0
+                && !command.has(CommandFlag.SKIP_SLOWLOG)) {
+            slowLog.add(
+                    session,
+                    args,
+                    i -> command.isSecret(args, i),
+                    nanos / 1000,
+                    instance.clock.nowMillis(),
+                    instance.settings.slowlogMaxLen);
+        }
+        long threshold = instance.settings.latencyThresholdMillis;
+        if (threshold > 0 && nanos >= TimeUnit.MILLISECONDS.toNanos(threshold)) {
+            String event = command.has(CommandFlag.FAST) ? "fast-command" : "command";
+            latency.add(event, TimeUnit.NANOSECONDS.toMillis(nanos), instance.clock.tick());
+        }
+    }
+
+    private void feedMonitors(Session session, Command command, Args args) {
+        Instant now = Instant.now();
+        StringBuilder line = new StringBuilder("+").append(now.getEpochSecond()).append('.');
+        String micros = Integer.toString(now.getNano() / 1000);
+        line.append("0".repeat(6 - micros.length())).append(micros);
+        line.append(" [").append(session.database).append(' ');
+        if (session.unixSocket) {
+            line.append("unix:");
+        }
+        line.append(session.connection().remoteAddress()).append(']');
+        for (int i = 0; i < args.count(); i++) {
+            line.append(' ');
+            if (command.isSecret(args, i)) {
+                line.append("\"(redacted)\"");
+            } else {
+                Quoting.append(line, args.array(i), args.offset(i), args.length(i));
+            }
+        }
+        byte[] bytes = line.append("\r\n").toString().getBytes(StandardCharsets.US_ASCII);
+        for (Session monitor : monitors) {
+            monitor.replies().notice(bytes);
+            monitor.push();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.vedette.store.command;
+
+import dev.vedette.store.change.ChangeStream;
+import dev.vedette.store.session.Args;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a call's effect to the change stream. By default, a command that reports a change is written verbatim. A
+ * command whose effect depends on time or randomness must substitute a deterministic one.
+ */
+public final class Propagation {
+
+    private enum Mode {
+        VERBATIM,
+        REPLACED,
+        NOTHING
+    }
+
+    private final ChangeStream changes;
+    private final Call call;
+    private Mode mode = Mode.VERBATIM;
+    private boolean forced;
+    private int argsToCome;
+    private byte @Nullable [] encoded;
+    private int encodedOffset;
+    private int encodedLength;
+
+    Propagation(ChangeStream changes, Call call) {
+        this.changes = changes;
+        this.call = call;
+    }
+
+    /** Prepares for the next command. Like {@link Call#begin}, it avoids storing an unchanged reference. */
+    void reset() {
+        if (mode != Mode.VERBATIM) {
+            mode = Mode.VERBATIM;
+        }
+        forced = false;
+    }
+
+    private boolean propagates() {
+        return changes.wantsEffects()
+                && (!call.onReplica() || call.command().has(CommandFlag.WRITE))
+                && (!call.inScript() || call.dispatcher().scripts().propagates());
+    }
+
+    /**
+     * Sets the command's original RESP bytes, or null, so that propagation need not re-encode it. Must be called each
+     * time the call is reused.
+     */
+    void setEncoded(byte @Nullable [] array, int offset, int length) {
+        if (encoded != array) {
+            encoded = array;
+        }
+        encodedOffset = offset;
+        encodedLength = length;
+    }
+
+    /**
+     * Writes the given command to the change stream instead of the original one, even if no change was reported. May be
+     * called several times.
+     */
+    public void command(byte[]... args) {
+        commandIn(call.db().number(), args);
+    }
+
+    /** Like {@link #command}, in another database. */
+    public void commandIn(int inDatabase, byte[]... args) {
+        mode = Mode.REPLACED;
+        if (propagates()) {
+            changes.add(inDatabase, args);
+        }
+    }
+
+    /**
+     * Allocation-free form of {@link #command}. Starts a command of {@code count} arguments, which must then be
+     * supplied through {@link #arg}, {@link #copyArg} and {@link #integer}.
+     */
+    public void begin(int count) {
+        mode = Mode.REPLACED;
+        argsToCome = count;
+        if (propagates()) {
+            changes.begin(count);
+        }
+    }
+
+    /** Appends an argument to the command started by {@link #begin}. */
+    public void arg(byte[] arg) {
+        if (propagates()) {
+            changes.word(arg, 0, arg.length);
+        }
+        endArg();
+    }
+
+    /** Like {@link #arg}, but copies an argument of the original command. */
+    public void copyArg(int arg) {
+        if (propagates()) {
+            Args args = call.args();
+            changes.word(args.array(arg), args.offset(arg), args.length(arg));
+        }
+        endArg();
+    }
+
+    /** Like {@link #arg}, but formats an integer in decimal. */
+    public void integer(long number) {
+        if (propagates()) {
+            changes.word(number);
+        }
+        endArg();
+    }
+
+    private void endArg() {
+        if (--argsToCome == 0 && propagates()) {
+            changes.end(call.db().number());
+        }
+    }
+
+    /** Suppresses propagation of the original command. */
+    public void suppress() {
+        mode = Mode.NOTHING;
+    }
+
+    /** Propagates the command even if it reports no change (PUBLISH). */
+    public void force() {
+        forced = true;
+    }
+
+    /** Propagates the original command, unless it was replaced, suppressed or without effect. */
+    void finish(boolean changed) {
+        if (mode == Mode.VERBATIM && (changed || forced) && propagates()) {
+            if (encoded != null) {
+                changes.addEncoded(call.db().number(), encoded, encodedOffset, encodedLength);
+            } else {
+                changes.add(call.db().number(), call.args());
+            }
+        }
+    }
+}

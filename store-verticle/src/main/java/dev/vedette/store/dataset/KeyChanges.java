@@ -1,0 +1,183 @@
+package dev.vedette.store.dataset;
+
+import dev.vedette.store.change.ChangeStream;
+import dev.vedette.store.client.KeyWaits;
+import dev.vedette.store.client.PubSub;
+import dev.vedette.store.client.Tracking;
+import dev.vedette.store.client.Watches;
+import dev.vedette.store.instance.Settings;
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.KeyspaceListener;
+import dev.vedette.store.keyspace.NotifyClass;
+import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.store.session.Args;
+import dev.vedette.store.stats.ServerStats;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Dispatches key changes to WATCH, blocked clients, client tracking and keyspace event subscribers. It also propagates
+ * expirations and evictions, but not the effects of commands. Thread: the store's event loop.
+ */
+public final class KeyChanges implements KeyspaceListener {
+
+    private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] HDEL = "HDEL".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
+
+    private final Watches watches;
+    private final KeyWaits keyWaits;
+    private final Tracking tracking;
+    private final PubSub pubSub;
+    private final ChangeStream changes;
+    private final Settings settings;
+    private final ServerStats stats;
+
+    KeyChanges(
+            Watches watches,
+            KeyWaits keyWaits,
+            Tracking tracking,
+            PubSub pubSub,
+            ChangeStream changes,
+            Settings settings,
+            ServerStats stats) {
+        this.watches = watches;
+        this.keyWaits = keyWaits;
+        this.tracking = tracking;
+        this.pubSub = pubSub;
+        this.changes = changes;
+        this.settings = settings;
+        this.stats = stats;
+    }
+
+    /** Publishes a keyspace event if notify-keyspace-events enables its class. */
+    public void publish(NotifyClass notifyClass, String event, byte[] key, int database) {
+        int bits = settings.notifyBits;
+        if ((bits & notifyClass.bit()) == 0) {
+            return;
+        }
+        if ((bits & NotifyClass.KEYSPACE.bit()) != 0) {
+            byte[] prefix = ("__keyspace@" + database + "__:").getBytes(StandardCharsets.US_ASCII);
+            byte[] channel = Arrays.copyOf(prefix, prefix.length + key.length);
+            System.arraycopy(key, 0, channel, prefix.length, key.length);
+            pubSub.publish(channel, event.getBytes(StandardCharsets.US_ASCII));
+        }
+        if ((bits & NotifyClass.KEYEVENT.bit()) != 0) {
+            pubSub.publish(("__keyevent@" + database + "__:" + event).getBytes(StandardCharsets.US_ASCII), key);
+        }
+    }
+
+    /** Notifies WATCH, blocked clients and client tracking that a key was modified or deleted. */
+    public void touched(Database database, byte[] key) {
+        watches.touched(database, key);
+        if (keyWaits.hasWaitsThatFailOnDelete()) {
+            keyWaits.keyTouched(database.number(), key);
+        }
+        if (tracking.isActive()) {
+            tracking.touched(key, true);
+        }
+    }
+
+    /** The same for a key argument. Does not allocate unless a client may need the notification. */
+    public void touched(Database database, Args args, int arg) {
+        if (tracking.isActive() || keyWaits.hasWaitsThatFailOnDelete()) {
+            touched(database, args.bytes(arg));
+        } else {
+            watches.touched(database, args, arg);
+        }
+    }
+
+    /** Notifies WATCH, blocked clients and client tracking that a database is about to be flushed. */
+    public void emptied(Database database) {
+        watches.databaseChanged(database, database);
+        if (keyWaits.hasWaitsThatFailOnDelete()) {
+            keyWaits.databaseEmptied(database.number());
+        }
+        if (tracking.isActive()) {
+            tracking.emptied();
+        }
+    }
+
+    /** Like {@link #emptied}, for a database whose content a load replaces. Blocked clients retry their keys. */
+    public void reloaded(Database database) {
+        emptied(database);
+        keyWaits.databaseChanged(database.number());
+    }
+
+    /**
+     * Returns whether changes are written to the change stream. False while a replica applies a command from its
+     * master, because it forwards the master's bytes instead.
+     */
+    public boolean propagates() {
+        return changes.wantsEffects();
+    }
+
+    /** Counts, announces and propagates the eviction of a key. */
+    public void evicted(Database database, byte[] key) {
+        stats.evictedKeys++;
+        touched(database, key);
+        publish(NotifyClass.EVICTED, "evicted", key, database.number());
+        if (propagates()) {
+            changes.add(database.number(), settings.lazyfreeLazyEviction ? UNLINK : DEL, key);
+        }
+    }
+
+    @Override
+    public void expired(Database database, byte[] key, boolean large) {
+        stats.expiredKeys++;
+        stats.lazyFreedObjects += large && settings.lazyfreeLazyExpire ? 1 : 0;
+        if (propagates()) {
+            changes.add(database.number(), settings.lazyfreeLazyExpire ? UNLINK : DEL, key);
+        }
+        publish(NotifyClass.EXPIRED, "expired", key, database.number());
+        touchedByTime(database, key);
+    }
+
+    @Override
+    public void fieldsExpired(Database database, byte[] key, List<byte[]> parts, boolean emptied) {
+        if (propagates()) {
+            byte[][] words = new byte[2 + parts.size()][];
+            words[0] = HDEL;
+            words[1] = key;
+            for (int i = 0; i < parts.size(); i++) {
+                words[2 + i] = parts.get(i);
+            }
+            changes.add(database.number(), words);
+        }
+        publish(NotifyClass.HASH, "hexpired", key, database.number());
+        if (emptied) {
+            publish(NotifyClass.GENERIC, "del", key, database.number());
+        }
+        touchedByTime(database, key);
+    }
+
+    private void touchedByTime(Database database, byte[] key) {
+        watches.touched(database, key);
+        if (keyWaits.hasWaitsThatFailOnDelete()) {
+            keyWaits.keyTouched(database.number(), key);
+        }
+        if (tracking.isActive()) {
+            tracking.touched(key, false);
+        }
+    }
+
+    @Override
+    public void added(Database database, Object entry) {
+        if (settings.notifyBits != 0) {
+            publish(NotifyClass.NEW, "new", Entries.key(entry), database.number());
+        }
+        if (!Entries.isString(entry)) {
+            keyWaits.keyAdded(database.number(), Entries.key(entry));
+        }
+    }
+
+    @Override
+    public void replaced(Database database, Object entry) {
+        // Clients blocked in XREADGROUP must be woken, because their group was deleted with the old stream.
+        if (keyWaits.hasWaitsThatFailOnDelete() && Entries.type(entry) == ValueType.STREAM) {
+            keyWaits.keyAdded(database.number(), Entries.key(entry));
+        }
+    }
+}

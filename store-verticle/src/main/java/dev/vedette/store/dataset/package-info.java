@@ -1,0 +1,10 @@
+/**
+ * Ties the keyspace to its change stream, and to the state of replication and persistence.
+ *
+ * <p>Input: key changes from commands, expiry and eviction. Output: notifications to the client tables, and deletions
+ * in the change stream. Thread: the store's event loop.
+ */
+@NullMarked
+package dev.vedette.store.dataset;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,10 @@
+/**
+ * The configuration, cached settings, log and clock that all parts of one server share.
+ *
+ * <p>Input: directives and the wall clock. Output: the current settings and time, and timers. Thread: the store's event
+ * loop.
+ */
+@NullMarked
+package dev.vedette.store.instance;
+
+import org.jspecify.annotations.NullMarked;

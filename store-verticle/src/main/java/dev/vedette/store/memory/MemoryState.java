@@ -1,0 +1,25 @@
+package dev.vedette.store.memory;
+
+import dev.vedette.store.client.ClientBytes;
+import dev.vedette.store.client.ClientRegistry;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.stats.ServerStats;
+import java.util.function.Consumer;
+
+/** The memory accounting of one server. */
+public final class MemoryState {
+
+    public final MemoryUse usage;
+    public final MemoryHeadroom headroom;
+    public final ClientMemory clients;
+    /** Notified when serving a client throws an OutOfMemoryError. */
+    public Consumer<OutOfMemoryError> outOfMemory = error -> {};
+
+    public MemoryState(Instance instance, Dataset dataset, ClientRegistry registry, ServerStats stats) {
+        ClientBytes bytes = new ClientBytes(registry, instance.clock);
+        usage = new MemoryUse(dataset.keyspace, bytes, dataset.changes, dataset.replication, stats, instance.config);
+        headroom = new MemoryHeadroom(dataset.keyspace, bytes, usage, instance.clock, instance.log);
+        clients = new ClientMemory(registry, bytes, headroom, instance.settings, stats, instance.clock, instance.log);
+    }
+}

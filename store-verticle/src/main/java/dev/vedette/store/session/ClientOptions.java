@@ -1,0 +1,17 @@
+package dev.vedette.store.session;
+
+/** The settings that a client has chosen for its own connection, with CLIENT, HELLO, MONITOR or SCRIPT DEBUG. */
+public final class ClientOptions {
+    public String name = "";
+    public String libraryName = "";
+    public String libraryVersion = "";
+    public boolean noEvict;
+    public boolean noTouch;
+    public boolean monitor;
+    /** CLIENT REPLY OFF: only out-of-band messages are sent. */
+    public boolean replyOff;
+    /** CLIENT REPLY SKIP: mute the next command's reply. */
+    public boolean skipNextReply;
+    /** SCRIPT DEBUG is on: the changes of the client's next script will be rolled back. */
+    public boolean debugsScripts;
+}

@@ -1,0 +1,51 @@
+package dev.vedette.store.session;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The commands that a client has queued since MULTI. */
+public final class Transaction {
+
+    private final List<Args> queued = new ArrayList<>();
+    private long anyFlags;
+    private long commonFlags = -1;
+    private long heldBytes;
+    private boolean aborted;
+
+    /** Queues a command. If EXEC is certain to fail, only the flags are kept. */
+    public void add(Args args, long flags, boolean watchBroken) {
+        if (!aborted && !watchBroken) {
+            queued.add(args.copy());
+            heldBytes += args.heldBytes();
+        }
+        anyFlags |= flags;
+        commonFlags &= flags;
+    }
+
+    /** Records that a command was rejected, so that EXEC fails with EXECABORT. */
+    public void abort() {
+        aborted = true;
+    }
+
+    public boolean isAborted() {
+        return aborted;
+    }
+
+    public List<Args> queued() {
+        return queued;
+    }
+
+    /** Returns the union of the commands' {@code CommandFlag} bits. */
+    public long anyFlags() {
+        return anyFlags;
+    }
+
+    /** Returns the intersection of the commands' {@code CommandFlag} bits. */
+    public long commonFlags() {
+        return commonFlags;
+    }
+
+    public long heldBytes() {
+        return heldBytes;
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Server counters, the slow log and the latency monitor.
+ *
+ * <p>Input: counts and durations from the other packages. Output: the data of INFO stats, SLOWLOG and LATENCY. Thread:
+ * the store's event loop.
+ */
+@NullMarked
+package dev.vedette.store.stats;
+
+import org.jspecify.annotations.NullMarked;
