@@ -101,7 +101,7 @@ public final class StoreServer {
         ChangeStream changes = new ChangeStream(environment::changed);
         Clock clock = new Clock(keyspace, environment::nowMillis, environment);
         instance = new Instance(config, log, clock, ReplicationState.newReplid());
-        instance.settings.follow(config, keyspace);
+        instance.settings.follow(keyspace);
         latency = new LatencyMonitor(instance.settings);
         clients = new ClientState(clock, instance.settings);
         dataset = new Dataset(keyspace, changes, clients, instance.settings, stats);

@@ -262,11 +262,6 @@ public final class ChangeStream {
         databases[count++] = database;
     }
 
-    /** Returns the number of commands in the current unit. */
-    public int unitCommands() {
-        return count;
-    }
-
     /**
      * Appends the current unit to the stream.
      *

@@ -44,7 +44,6 @@ public final class KeyWaits {
     /** The ready keys, oldest first, each mapped to its {@code mayServe} flag. */
     private final LinkedHashMap<WatchedKey, Boolean> ready = new LinkedHashMap<>();
 
-    private int waits;
     private int waitsThatFailOnDelete;
 
     /** Registers the wait under each of its keys. */
@@ -53,7 +52,7 @@ public final class KeyWaits {
             waiting.computeIfAbsent(new WatchedKey(wait.database(), key), k -> new LinkedHashSet<>())
                     .add(wait);
         }
-        waits++;
+
         if (wait.failsOnLoss()) {
             waitsThatFailOnDelete++;
         }
@@ -67,7 +66,7 @@ public final class KeyWaits {
                 waiting.remove(place);
             }
         }
-        waits--;
+
         if (wait.failsOnLoss()) {
             waitsThatFailOnDelete--;
         }
@@ -123,11 +122,6 @@ public final class KeyWaits {
     /** Returns whether any key is ready. */
     public boolean hasReady() {
         return !ready.isEmpty();
-    }
-
-    /** Returns the number of clients blocked on keys. */
-    public int blockedClients() {
-        return waits;
     }
 
     public Ready nextReady() {

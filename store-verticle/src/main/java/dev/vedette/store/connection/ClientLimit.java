@@ -21,7 +21,6 @@ final class ClientLimit {
     private static final int MANY_CLIENTS = 256;
 
     private final Instance instance;
-    private final ClientRegistry registry;
     private final long descriptors;
     /** Descriptors that the process itself uses, such as for jars and selectors. */
     private final int own;
@@ -30,9 +29,8 @@ final class ClientLimit {
      * @param descriptors the limit from {@code ulimit -n}
      * @param own the number of descriptors in use without any client
      */
-    ClientLimit(Instance instance, ClientRegistry registry, long descriptors, int own) {
+    ClientLimit(Instance instance, long descriptors, int own) {
         this.instance = instance;
-        this.registry = registry;
         this.descriptors = descriptors;
         this.own = own;
     }
@@ -45,7 +43,7 @@ final class ClientLimit {
             Jars.openAll();
         }
         int own = ProcessLimits.openDescriptors() - registry.count();
-        return new ClientLimit(instance, registry, descriptors, few ? own : own + Jars.COUNT_MAX);
+        return new ClientLimit(instance, descriptors, few ? own : own + Jars.COUNT_MAX);
     }
 
     /** Opens all jars once there are many clients, long before a connection flood could use up the descriptors. */

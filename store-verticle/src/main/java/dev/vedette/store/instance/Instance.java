@@ -8,7 +8,7 @@ public final class Instance {
     /** The configuration from the file, the command line and CONFIG SET. */
     public final ServerConfig config;
 
-    public final Settings settings = new Settings();
+    public final Settings settings;
     public final System.Logger log;
     public final Clock clock;
     /** The random 40-character hexadecimal ID of this server run (INFO run_id). */
@@ -16,6 +16,7 @@ public final class Instance {
 
     public Instance(ServerConfig config, System.Logger log, Clock clock, String runId) {
         this.config = config;
+        this.settings = new Settings(config);
         this.log = log;
         this.clock = clock;
         this.runId = runId;

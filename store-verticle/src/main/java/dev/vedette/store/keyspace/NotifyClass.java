@@ -30,62 +30,13 @@ public enum NotifyClass {
         return 1 << ordinal();
     }
 
-    /** Returns this class's letter in the directive. */
-    public char letter() {
-        return letter;
-    }
-
-    private static final String ALL = "g$lshzxetd";
-
-    /** Parses the directive's value into a bit mask. Returns -1 if it contains an unknown letter. */
+    /** Parses the validated value of the directive into a bit mask. */
     public static int parse(String letters) {
+        String expanded = letters.replace("A", "g$lshzxetd");
         int bits = 0;
-        for (int i = 0; i < letters.length(); i++) {
-            char c = letters.charAt(i);
-            if (c == 'A') {
-                bits |= parse(ALL);
-                continue;
-            }
-            int before = bits;
-            for (NotifyClass notifyClass : values()) {
-                if (notifyClass.letter == c) {
-                    bits |= notifyClass.bit();
-                }
-            }
-            if (bits == before && !contains(bits, c)) {
-                return -1;
-            }
+        for (NotifyClass notifyClass : values()) {
+            bits |= expanded.indexOf(notifyClass.letter) < 0 ? 0 : notifyClass.bit();
         }
         return bits;
-    }
-
-    private static boolean contains(int bits, char letter) {
-        for (NotifyClass notifyClass : values()) {
-            if (notifyClass.letter == letter) {
-                return (bits & notifyClass.bit()) != 0;
-            }
-        }
-        return false;
-    }
-
-    /** Formats a bit mask as the directive's value, with the letters in Redis's order. */
-    public static String format(int bits) {
-        StringBuilder text = new StringBuilder();
-        int all = parse(ALL);
-        if ((bits & all) == all) {
-            text.append('A');
-        } else {
-            for (NotifyClass notifyClass : values()) {
-                if (ALL.indexOf(notifyClass.letter) >= 0 && (bits & notifyClass.bit()) != 0) {
-                    text.append(notifyClass.letter);
-                }
-            }
-        }
-        for (NotifyClass notifyClass : new NotifyClass[] {KEYSPACE, KEYEVENT, KEY_MISS, NEW}) {
-            if ((bits & notifyClass.bit()) != 0) {
-                text.append(notifyClass.letter);
-            }
-        }
-        return text.toString();
     }
 }

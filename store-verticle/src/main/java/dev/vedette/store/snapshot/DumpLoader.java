@@ -93,7 +93,7 @@ public final class DumpLoader {
     /** A cancelled load ends within this time, however long key-load-delay is. */
     private static final long DELAY_STEP_MICROS = 20_000;
     /** Entries read per call. */
-    private static final int SOME = 16;
+    private static final int ENTRIES_PER_CALL = 16;
 
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
@@ -101,7 +101,7 @@ public final class DumpLoader {
     private final PersistenceState state;
     private final SnapshotEnvironment environment;
     private final FunctionCheck functions;
-    private @Nullable Early early;
+    private @Nullable EarlyLoad early;
     /** Why this master's last RDB was refused, with numbers masked; empty if it was not. */
     private String refusal = "";
 
@@ -136,7 +136,7 @@ public final class DumpLoader {
             log.release();
         }
         return begin(new Loading(null, source, purpose, false, log, outcome -> {
-            if (remember(outcome)) {
+            if (recordOutcome(outcome)) {
                 log.release();
             }
             done.accept(outcome);
@@ -157,38 +157,38 @@ public final class DumpLoader {
         if (!build) {
             early = new Replacement(file).start(arriving);
         } else if (config.getInt("key-load-delay") == 0) { // tests delay a load in order to observe it
-            Ahead begun = new Ahead(file, arriving);
-            early = begun;
-            environment.workers().execute(begun.loading);
+            StreamingLoad started = new StreamingLoad(file, arriving);
+            early = started;
+            environment.workers().execute(started.loading);
         }
     }
 
     /** Cancels the work started by {@link #ahead}. */
     public void dropAhead() {
-        Early begun = early;
+        EarlyLoad started = early;
         early = null;
-        if (begun != null) {
-            begun.cancel();
+        if (started != null) {
+            started.cancel();
         }
     }
 
     /**
      * Loads the master's complete RDB file. Both callbacks run on the event loop.
      *
-     * @param makeRoom called between validation and loading, to drop the old dataset; not called if {@link #ahead} has
+     * @param dropOldData called between validation and loading, to drop the old dataset; not called if {@link #ahead} has
      *     already built the keyspace
      */
-    public Load received(Path file, Runnable makeRoom, Consumer<Outcome> done) {
-        Early begun = early;
+    public Load received(Path file, Runnable dropOldData, Consumer<Outcome> done) {
+        EarlyLoad started = early;
         early = null;
-        if (begun == null || !begun.isOf(file)) {
-            if (begun != null) {
-                begun.cancel();
+        if (started == null || !started.reads(file)) {
+            if (started != null) {
+                started.cancel();
             }
-            begun = new Replacement(file).start(null);
+            started = new Replacement(file).start(null);
         }
-        begun.isWanted(makeRoom, done);
-        return begun;
+        started.attach(dropOldData, done);
+        return started;
     }
 
     /** Makes the next refusal appear in the log even if its reason is unchanged. */
@@ -207,26 +207,26 @@ public final class DumpLoader {
     }
 
     /** Records the outcome for a master's RDB, and returns whether it should be logged. */
-    private boolean remember(Outcome outcome) {
+    private boolean recordOutcome(Outcome outcome) {
         String now = outcome instanceof Outcome.Failed(String reason)
                 ? NUMBER.matcher(reason).replaceAll("n")
                 : "";
-        boolean isNews = now.isEmpty() || !now.equals(refusal);
+        boolean isNew = now.isEmpty() || !now.equals(refusal);
         if (!(outcome instanceof Outcome.Cancelled || outcome instanceof Outcome.CutOff)) {
             refusal = now;
         }
-        return isNews;
+        return isNew;
     }
 
     private Load begin(Loading loading) {
-        show(loading);
+        publish(loading);
         environment.workers().execute(loading);
         return loading;
     }
 
     /** Makes this load visible in INFO and to clients. */
-    private void show(Loading loading) {
-        loading.shown = true;
+    private void publish(Loading loading) {
+        loading.published = true;
         state.loadStartMillis = environment.wallMillis().getAsLong();
         state.loadTotalBytes = loading.size();
         state.loadReadBytes = 0;
@@ -240,21 +240,22 @@ public final class DumpLoader {
         }
     }
 
-    private static void drop(Outcome unwanted) {
-        if (unwanted instanceof Outcome.Loaded(LoadedDump dump)) {
+    private static void drop(Outcome outcome) {
+        if (outcome instanceof Outcome.Loaded(LoadedDump dump)) {
             dump.keyspace().release();
         }
     }
 
     /** Work on a master's RDB that started before the transfer finished. Used on the event loop. */
-    private interface Early extends Load {
-        boolean isOf(Path file);
+    private interface EarlyLoad extends Load {
+        boolean reads(Path file);
 
-        void isWanted(Runnable makeRoom, Consumer<Outcome> done);
+        /** Supplies the callbacks of {@link DumpLoader#received}, once the transfer is complete. */
+        void attach(Runnable dropOldData, Consumer<Outcome> done);
     }
 
     /** Loads an RDB while it arrives. Used when the replica has no data to protect. */
-    private final class Ahead implements Early {
+    private final class StreamingLoad implements EarlyLoad {
         private final Path file;
         private final BufferedLog log = new BufferedLog(environment.log());
         private final Loading loading;
@@ -262,44 +263,44 @@ public final class DumpLoader {
         private @Nullable Consumer<Outcome> done;
         private boolean cancelled;
 
-        Ahead(Path file, RdbSource arriving) {
+        StreamingLoad(Path file, RdbSource arriving) {
             this.file = file;
             this.loading = new Loading(file, arriving, Purpose.FULL_SYNC, false, log, this::ended);
         }
 
         @Override
-        public boolean isOf(Path wanted) {
+        public boolean reads(Path wanted) {
             return file.equals(wanted);
         }
 
         @Override
-        public void isWanted(Runnable makeRoom, Consumer<Outcome> whoWants) {
-            done = whoWants;
+        public void attach(Runnable dropOldData, Consumer<Outcome> onDone) {
+            done = onDone;
             if (refusal.isEmpty()) {
                 log.release();
             }
             Outcome already = outcome;
             if (already == null) {
-                show(loading);
+                publish(loading);
             } else {
-                environment.loop().execute(() -> tell(whoWants, already));
+                environment.loop().execute(() -> deliver(onDone, already));
             }
         }
 
-        private void ended(Outcome how) {
-            outcome = how;
+        private void ended(Outcome result) {
+            outcome = result;
             if (done != null) {
-                tell(done, how);
+                deliver(done, result);
             } else if (cancelled) {
-                drop(how);
+                drop(result);
             }
         }
 
-        private void tell(Consumer<Outcome> whoWants, Outcome how) {
-            if (remember(how)) {
+        private void deliver(Consumer<Outcome> onDone, Outcome result) {
+            if (recordOutcome(result)) {
                 log.release();
             }
-            whoWants.accept(how);
+            onDone.accept(result);
         }
 
         @Override
@@ -316,11 +317,11 @@ public final class DumpLoader {
      * Replaces an existing dataset, in these steps: validate the RDB (possibly while it arrives), wait for the load
      * request, compile the functions, drop the old dataset, load.
      */
-    private final class Replacement implements Early {
+    private final class Replacement implements EarlyLoad {
         private final Path file;
         private final BufferedLog log = new BufferedLog(environment.log());
         private final DumpReading reading = new DumpReading(Purpose.FULL_SYNC, usesChecksum(), log);
-        private @Nullable Runnable makeRoom;
+        private @Nullable Runnable dropOldData;
         private @Nullable Consumer<Outcome> done;
         private @Nullable Runnable checked;
         private @Nullable Load loading;
@@ -346,24 +347,24 @@ public final class DumpLoader {
             Outcome found = failure;
             List<byte[]> sources = check.functions();
             environment.loop().execute(() -> {
-                checked = () -> judge(found, sources);
-                goOn();
+                checked = () -> compileFunctions(found, sources);
+                continueIfReady();
             });
         }
 
         @Override
-        public boolean isOf(Path wanted) {
+        public boolean reads(Path wanted) {
             return file.equals(wanted);
         }
 
         @Override
-        public void isWanted(Runnable whoMakesRoom, Consumer<Outcome> whoWants) {
-            makeRoom = whoMakesRoom;
-            done = whoWants;
-            environment.loop().execute(this::goOn);
+        public void attach(Runnable onValidated, Consumer<Outcome> onDone) {
+            dropOldData = onValidated;
+            done = onDone;
+            environment.loop().execute(this::continueIfReady);
         }
 
-        private void goOn() {
+        private void continueIfReady() {
             Runnable next = checked;
             if (next != null && done != null) {
                 checked = null;
@@ -371,37 +372,37 @@ public final class DumpLoader {
             }
         }
 
-        private void judge(@Nullable Outcome failure, List<byte[]> sources) {
+        private void compileFunctions(@Nullable Outcome failure, List<byte[]> sources) {
             if (failure != null) {
                 end(failure);
                 return;
             }
-            functions.check(sources, complaint -> {
-                if (complaint == null) {
+            functions.check(sources, error -> {
+                if (error == null) {
                     load();
                 } else {
-                    end(badLibrary(complaint, Purpose.FULL_SYNC, log));
+                    end(badLibrary(error, Purpose.FULL_SYNC, log));
                 }
             });
         }
 
         private void load() {
-            Runnable room = makeRoom;
-            if (reading.isCancelled() || room == null) {
+            Runnable drop = dropOldData;
+            if (reading.isCancelled() || drop == null) {
                 end(new Outcome.Cancelled());
                 return;
             }
-            room.run();
+            drop.run();
             loading = begin(new Loading(file, null, Purpose.FULL_SYNC, true, environment.log(), this::end));
         }
 
         private void end(Outcome outcome) {
-            Consumer<Outcome> whoWants = done;
-            if (remember(outcome) && outcome instanceof Outcome.Failed) {
+            Consumer<Outcome> onDone = done;
+            if (recordOutcome(outcome) && outcome instanceof Outcome.Failed) {
                 log.release();
             }
-            if (whoWants != null) {
-                whoWants.accept(outcome);
+            if (onDone != null) {
+                onDone.accept(outcome);
             }
         }
 
@@ -414,12 +415,12 @@ public final class DumpLoader {
         }
     }
 
-    private static Outcome badLibrary(String complaint, Purpose purpose, System.Logger log) {
-        log.log(WARNING, "Failed loading library, " + complaint);
+    private static Outcome badLibrary(String error, Purpose purpose, System.Logger log) {
+        log.log(WARNING, "Failed loading library, " + error);
         if (purpose.isStart()) {
             log.log(WARNING, "Short read or OOM loading DB. Unrecoverable error, aborting now.");
         }
-        return new Outcome.Failed("Failed loading library, " + complaint);
+        return new Outcome.Failed("Failed loading library, " + error);
     }
 
     /** Builds a keyspace from one dump. */
@@ -436,7 +437,7 @@ public final class DumpLoader {
         private final long beganNanos = System.nanoTime();
         private long keysDelayed;
         private long bytesRead;
-        private volatile boolean shown;
+        private volatile boolean published;
 
         /**
          * @param file a complete file, a growing one if {@code live} is set, or null for a diskless load
@@ -518,9 +519,9 @@ public final class DumpLoader {
 
         @Override
         public boolean next(RdbReader reader) throws IOException {
-            boolean more = readSome(reader);
+            boolean more = readEntries(reader);
             bytesRead = reader.position();
-            if (shown) {
+            if (published) {
                 state.loadReadBytes = reader.position();
                 state.loadUsedMemoryBytes = builder.usedMemoryBytes();
                 state.lastLoadKeysLoaded = builder.keysLoaded();
@@ -529,8 +530,8 @@ public final class DumpLoader {
         }
 
         /** A separate, frequently called method, so that the JIT compiles it before the first large load. */
-        private boolean readSome(RdbReader reader) throws IOException {
-            for (int i = 0; i < SOME; i++) {
+        private boolean readEntries(RdbReader reader) throws IOException {
+            for (int i = 0; i < ENTRIES_PER_CALL; i++) {
                 if (reading.isCancelled() || !reader.next(builder)) {
                     return false;
                 }
@@ -570,18 +571,18 @@ public final class DumpLoader {
                 end(new Outcome.Loaded(dump));
                 return;
             }
-            functions.check(dump.functions(), complaint -> {
-                if (complaint == null) {
+            functions.check(dump.functions(), error -> {
+                if (error == null) {
                     end(new Outcome.Loaded(dump));
                 } else {
                     dump.keyspace().release();
-                    end(badLibrary(complaint, purpose, log));
+                    end(badLibrary(error, purpose, log));
                 }
             });
         }
 
         private void end(Outcome outcome) {
-            if (shown) {
+            if (published) {
                 state.loading = false;
                 state.asyncLoading = false;
             }

@@ -20,7 +20,7 @@ class ClientLimitTest {
 
     @Test
     void lowersMaxclientsToWhatTheSystemAllows() {
-        assertNull(new ClientLimit(server.store.instance, server.store.clients.registry, 256, 60).apply());
+        assertNull(new ClientLimit(server.store.instance, 256, 60).apply());
         assertEquals(164, server.store.instance.config.getInt("maxclients"));
         assertEquals(164, server.store.instance.settings.maxClients);
         assertEquals(new Reply.Simple("OK"), set("100"));
@@ -34,15 +34,15 @@ class ClientLimitTest {
 
     @Test
     void leavesItWhereThereIsEnough() {
-        assertNull(new ClientLimit(server.store.instance, server.store.clients.registry, 20_000, 60).apply());
+        assertNull(new ClientLimit(server.store.instance, 20_000, 60).apply());
         assertEquals(10_000, server.store.instance.config.getInt("maxclients"));
-        assertNull(new ClientLimit(server.store.instance, server.store.clients.registry, Long.MAX_VALUE, 60).apply());
+        assertNull(new ClientLimit(server.store.instance, Long.MAX_VALUE, 60).apply());
         assertEquals(new Reply.Simple("OK"), set("19000"));
     }
 
     @Test
     void refusesToBeginWithoutAnyClient() {
-        String refusal = new ClientLimit(server.store.instance, server.store.clients.registry, 80, 60).apply();
+        String refusal = new ClientLimit(server.store.instance, 80, 60).apply();
         assertNotNull(refusal);
         assertTrue(refusal.contains("at least 93"), refusal);
     }
