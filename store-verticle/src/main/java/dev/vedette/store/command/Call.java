@@ -1,6 +1,6 @@
 package dev.vedette.store.command;
 
-import dev.vedette.store.client.ClientState;
+import dev.vedette.store.client.KeyWaits;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.Database;
@@ -39,7 +39,7 @@ public final class Call extends Request {
     private static final int PREFETCH_BATCH = 16;
     private final Settings settings;
     private final Dataset dataset;
-    private final ClientState clients;
+    private final KeyWaits keyWaits;
     private final MemoryHeadroom headroom;
     private final ServerStats stats;
     private final CommandTable commands;
@@ -57,7 +57,7 @@ public final class Call extends Request {
     Call(
             Settings settings,
             Dataset dataset,
-            ClientState clients,
+            KeyWaits keyWaits,
             MemoryHeadroom headroom,
             ServerStats stats,
             CommandTable commands,
@@ -66,7 +66,7 @@ public final class Call extends Request {
         super(session.replies());
         this.settings = settings;
         this.dataset = dataset;
-        this.clients = clients;
+        this.keyWaits = keyWaits;
         this.headroom = headroom;
         this.stats = stats;
         this.commands = commands;
@@ -377,10 +377,10 @@ public final class Call extends Request {
         }
     }
 
-    /** Like {@link #modified(int, NotifyClass, String)}, but without a keyspace event or a tracking invalidation. */
+    /** Like {@link #modified(int, NotifyClass, String)}, but without a keyspace event. */
     public void modifiedSilently(int arg) {
         changes++;
-        clients.watches.touched(database, args, arg);
+        touched(arg);
     }
 
     /** Invalidates a key argument for WATCH and client tracking, without an event and without counting a change. */
@@ -486,8 +486,8 @@ public final class Call extends Request {
 
     /** Makes the clients that are blocked on a key argument retry, because its content has changed. */
     public void wake(int arg) {
-        if (!clients.keyWaits.isEmpty()) {
-            clients.keyWaits.keyAdded(database.number(), args.bytes(arg));
+        if (!keyWaits.isEmpty()) {
+            keyWaits.keyAdded(database.number(), args.bytes(arg));
         }
     }
 

@@ -69,7 +69,7 @@ public final class Dispatcher {
     }
 
     private Call newCall(Session session) {
-        return new Call(instance.settings, dataset, clients, memory.headroom, stats, commands, this, session);
+        return new Call(instance.settings, dataset, clients.keyWaits, memory.headroom, stats, commands, this, session);
     }
 
     public CommandRunner runner() {
