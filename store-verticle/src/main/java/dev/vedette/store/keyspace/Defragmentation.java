@@ -26,12 +26,6 @@ final class Defragmentation {
 
     private static final int CELLS_BETWEEN_CLOCK_READS = 64;
 
-    /** Moves an entry to another cell and frees the old one. */
-    @FunctionalInterface
-    interface Mover {
-        void move(int cellId);
-    }
-
     private final Cells cells;
     private long bytesAtLastRun;
 
@@ -44,18 +38,35 @@ final class Defragmentation {
      *
      * @return true if work remains
      */
-    boolean run(Mover mover, long deadlineNanos) {
+    boolean run(Database db, long deadlineNanos) {
         boolean resting = cells.bytes() == bytesAtLastRun;
         bytesAtLastRun = cells.bytes();
         while (cells.isEvacuating() || isSparse(resting) && beginEvacuation()) {
             for (int i = 0; i < CELLS_BETWEEN_CLOCK_READS && cells.isEvacuating(); i++) {
-                mover.move(cells.nextToEvacuate());
+                move(db, cells.nextToEvacuate());
             }
             if (System.nanoTime() - deadlineNanos >= 0) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Moves an entry to another cell and frees the old one. */
+    private void move(Database db, int cellId) {
+        long from = cells.address(cellId);
+        long hash = cells.hash(cellId);
+        Segment segment = db.segment(hash);
+        int slot = segment.slotOf(hash, cellId);
+        int size = PackedString.size(from);
+        int to = cells.allocate(size);
+        if (to != 0) {
+            PackedString.copy(from, cells.address(to), size);
+            segment.setCellId(slot, to);
+            cells.free(cellId);
+        } else {
+            db.toObject(segment, slot);
+        }
     }
 
     private boolean isSparse(boolean resting) {

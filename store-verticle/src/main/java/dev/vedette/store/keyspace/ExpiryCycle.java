@@ -18,7 +18,7 @@ final class ExpiryCycle {
             return true;
         }
         long now = database.keyspace().nowMillis();
-        Segment[] directory = database.directory();
+        Segment[] directory = database.table().directory();
         int passed = 0;
         int checks = 0;
         while (passed < directory.length) {
@@ -55,9 +55,9 @@ final class ExpiryCycle {
             int slot = segment.find(hash, key, 0, key.length);
             if (slot >= 0 && segment.cellId(slot) == 0) {
                 if (segment.object(slot).value.nextFieldExpiryMillis() <= now) {
-                    database.expireFields(segment, slot, FIELDS_PER_STEP_MAX);
+                    Expiry.expireFields(database, segment, slot, FIELDS_PER_STEP_MAX);
                 } else {
-                    database.scheduleFieldExpiry(segment.object(slot));
+                    Expiry.scheduleFieldExpiry(database, segment.object(slot));
                 }
             }
             if (System.nanoTime() - deadlineNanos >= 0) {
@@ -74,7 +74,7 @@ final class ExpiryCycle {
         while (slot < segment.slotCount()) {
             long at = segment.isUsed(slot) ? segment.expireAt(slot) : -1;
             if (at >= 0 && at <= now) {
-                database.expire(segment, slot);
+                Expiry.expire(database, segment, slot);
             } else {
                 if (at >= 0) {
                     earliest = Math.min(earliest, at);
