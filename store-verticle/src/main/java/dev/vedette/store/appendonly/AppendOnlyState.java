@@ -5,6 +5,16 @@ import org.jspecify.annotations.Nullable;
 /** The AOF's status, for INFO and the write checks. Written by {@link AppendOnlyFile}; owned by the event loop. */
 public final class AppendOnlyState {
 
+    /** The states of {@link AppendOnlyFile}. */
+    enum Phase {
+        OFF,
+        SUSPENDED,
+        NEEDS_BASE,
+        ON
+    }
+
+    Phase phase = Phase.OFF;
+
     /** Gates replies and replication on the disk. */
     public final DiskProgress progress = new DiskProgress();
 

@@ -187,7 +187,8 @@ public final class Database {
      *
      * @param expireAt Unix time in milliseconds, or -1 for no TTL
      */
-    public void setString(byte[] key, int keyOffset, int keyLength, byte[] value, int offset, int length, long expireAt) {
+    public void setString(
+            byte[] key, int keyOffset, int keyLength, byte[] value, int offset, int length, long expireAt) {
         StringWrites.set(this, key, keyOffset, keyLength, value, offset, length, expireAt);
     }
 
@@ -306,7 +307,8 @@ public final class Database {
      * Stores a packed entry in the slot (-1 for a new key), leaving the value bytes for the caller to write. Returns
      * null and changes nothing if no cell is available.
      */
-    @Nullable PackedString pack(
+    @Nullable
+    PackedString pack(
             long hash,
             Segment found,
             int slot,
@@ -592,8 +594,7 @@ public final class Database {
 
     /** See {@link Keyspace#defragment}. */
     boolean defragment(long deadlineNanos) {
-        return content.packing.packWaiting(this, deadlineNanos)
-                || content.defragmentation.run(this, deadlineNanos);
+        return content.packing.packWaiting(this, deadlineNanos) || content.defragmentation.run(this, deadlineNanos);
     }
 
     /** For tests; see {@link Cells#checkInvariants}. */

@@ -35,7 +35,8 @@ final class Expiry {
 
     private static @Nullable Entry withoutExpiredFields(Database db, Segment segment, int slot) {
         Entry entry = segment.object(slot);
-        if (entry.value.nextFieldExpiryMillis() > db.keyspace().nowMillis() || db.keyspace().expiryMode() == ExpiryMode.IGNORE) {
+        if (entry.value.nextFieldExpiryMillis() > db.keyspace().nowMillis()
+                || db.keyspace().expiryMode() == ExpiryMode.IGNORE) {
             return entry;
         }
         if (db.keyspace().expiryMode() == ExpiryMode.DELETE) {

@@ -138,8 +138,7 @@ final class KeyTable {
         }
         globalDepth = depth;
         directory = new Segment[1 << depth];
-        Arrays.setAll(
-                directory, i -> new Segment(cells, globalDepth, Segment.SLOTS_MAX, snapshotNumber));
+        Arrays.setAll(directory, i -> new Segment(cells, globalDepth, Segment.SLOTS_MAX, snapshotNumber));
     }
 
     Segment[] directory() {
@@ -193,7 +192,8 @@ final class KeyTable {
         return SegmentScans.scan(directory, globalDepth, cursor, count, action);
     }
 
-    @Nullable Object random() {
+    @Nullable
+    Object random() {
         return size == 0 ? null : SegmentScans.random(directory);
     }
 

@@ -9,7 +9,15 @@ final class StringWrites {
 
     private StringWrites() {}
 
-    static void set(Database db, byte[] key, int keyOffset, int keyLength, byte[] value, int offset, int length, long expireAt) {
+    static void set(
+            Database db,
+            byte[] key,
+            int keyOffset,
+            int keyLength,
+            byte[] value,
+            int offset,
+            int length,
+            long expireAt) {
         if (length <= Decimals.LENGTH_MAX && Decimals.isInteger(value, offset, length)) {
             setInteger(db, key, keyOffset, keyLength, Decimals.parse(value, offset, length), expireAt);
             return;
@@ -21,7 +29,16 @@ final class StringWrites {
         set(db, key, keyOffset, keyLength, value, 0, value.length, expireAt, PackedString.RAW);
     }
 
-    private static void set(Database db, byte[] key, int keyOffset, int keyLength, byte[] value, int offset, int length, long expireAt, int flags) {
+    private static void set(
+            Database db,
+            byte[] key,
+            int keyOffset,
+            int keyLength,
+            byte[] value,
+            int offset,
+            int length,
+            long expireAt,
+            int flags) {
         long hash = KeyHash.of(key, keyOffset, keyLength);
         Segment segment = db.segment(hash);
         int slot = db.findForSet(hash, segment, key, keyOffset, keyLength);
@@ -59,7 +76,8 @@ final class StringWrites {
         }
         long expireAt = Entries.expireAt(present);
         int cellId = segment.cellId(slot);
-        if (db.keyspace().mayOverwrite(segment, db.content().cells.address(cellId)) && growRawInPlace(db, cellId, minLength)) {
+        if (db.keyspace().mayOverwrite(segment, db.content().cells.address(cellId))
+                && growRawInPlace(db, cellId, minLength)) {
             return present;
         }
         int access = Entries.access(present);
@@ -94,7 +112,9 @@ final class StringWrites {
     }
 
     /** Stores {@code bytes} as a raw string, zero-padded to {@code minLength}. */
-    private static Object grow(Database db, long hash,
+    private static Object grow(
+            Database db,
+            long hash,
             Segment segment,
             int slot,
             byte[] key,
