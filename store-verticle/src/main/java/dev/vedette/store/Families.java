@@ -57,7 +57,7 @@ import dev.vedette.store.family.string.StringCommands;
 import dev.vedette.store.family.transaction.TransactionCommands;
 import dev.vedette.store.instance.Endpoints;
 import dev.vedette.store.instance.Instance;
-import dev.vedette.store.load.AppendOnlyReload;
+import dev.vedette.store.load.DatasetLoader;
 import dev.vedette.store.memory.MemoryUse;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ReplicationOutbox;
@@ -122,7 +122,7 @@ final class Families {
             Scripting scripting,
             Saving saving,
             AppendOnlyFile appendOnly,
-            AppendOnlyReload fileReload,
+            DatasetLoader datasetLoader,
             Snapshots snapshots,
             Reload reload,
             Shutdown shutdown,
@@ -167,7 +167,7 @@ final class Families {
                                 dataset,
                                 clients.watches,
                                 reload,
-                                fileReload::run,
+                                datasetLoader::reloadAof,
                                 appendOnly,
                                 shutdown,
                                 scripting,

@@ -26,7 +26,7 @@ import dev.vedette.store.instance.Endpoints;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.value.EmptyValues;
-import dev.vedette.store.load.AppendOnlyReload;
+import dev.vedette.store.load.DatasetLoader;
 import dev.vedette.store.memory.Eviction;
 import dev.vedette.store.memory.MemoryState;
 import dev.vedette.store.role.Failover;
@@ -86,7 +86,7 @@ public final class StoreServer {
     public final Saving saving;
     public final AppendOnlyFile appendOnly;
     public final DumpLoader loader;
-    final SnapshotEnvironment snapshotEnvironment;
+    final DatasetLoader datasetLoader;
     /** Takes snapshots for replicas. */
     public final Snapshots snapshots;
 
@@ -173,7 +173,7 @@ public final class StoreServer {
         dataset.appendOnly.progress.onProgress(replicationReports::saved);
         reports = replicationReports;
 
-        snapshotEnvironment = new SnapshotEnvironment(
+        SnapshotEnvironment snapshotEnvironment = new SnapshotEnvironment(
                 environment::later,
                 environment::aside,
                 environment::after,
@@ -201,8 +201,17 @@ public final class StoreServer {
         snapshots = new Snapshots(keyspace, config, dataset.persistence, snapshotEnvironment, saving, records::tell);
         shutdown = new Shutdown(instance, dataset, clients, dispatcher, saving, appendOnly, environment);
         OtherServers otherServers = environment.otherServers();
-        AppendOnlyReload fileReload =
-                new AppendOnlyReload(instance, dataset, commands, dispatcher, loader, appendOnly, snapshotEnvironment);
+        datasetLoader = new DatasetLoader(
+                instance,
+                dataset,
+                clients.pauses,
+                commands,
+                dispatcher,
+                loader,
+                appendOnly,
+                snapshotEnvironment,
+                roles,
+                master);
 
         commands.add(Families.of(
                 instance,
@@ -221,7 +230,7 @@ public final class StoreServer {
                 scripting,
                 saving,
                 appendOnly,
-                fileReload,
+                datasetLoader,
                 snapshots,
                 new Reload(instance, dataset, clients.pauses, saving, loader, scripting),
                 shutdown,

@@ -3,8 +3,6 @@ package dev.vedette.store;
 import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
-import dev.vedette.store.appendonly.StoredPosition;
-import dev.vedette.store.client.Pauses;
 import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
@@ -17,14 +15,9 @@ import dev.vedette.store.connection.LocalClient;
 import dev.vedette.store.connection.ServerConnections;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.heap.CompactionPolicy;
-import dev.vedette.store.load.AppendOnlyLoad;
 import dev.vedette.store.role.ReplicationSettings;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
-import dev.vedette.store.snapshot.DumpLoader;
-import dev.vedette.store.snapshot.LeftoverFiles;
-import dev.vedette.store.snapshot.LoadedDump;
-import dev.vedette.store.snapshot.ReplicationPoint;
 import dev.vedette.store.sync.ReplicationInbox;
 import dev.vedette.store.thread.NestedIteration;
 import dev.vedette.store.thread.Scheduling;
@@ -40,10 +33,8 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -58,7 +49,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreVerticle extends VerticleBase {
 
-    private static final byte[] DEL = {'D', 'E', 'L'};
     private static final long CLOSING_MILLIS_MAX = 1000;
     private static final long CLOSING_LOOK_MILLIS = 5;
 
@@ -117,8 +107,8 @@ public final class StoreVerticle extends VerticleBase {
         }
         made.memory.outOfMemory = process::outOfMemory;
         server = made;
-        tellEncryption(made, encrypting);
-        encrypting.onReplaced(() -> tellEncryption(made, encrypting));
+        sendEncryption(made, encrypting);
+        encrypting.onReplaced(() -> sendEncryption(made, encrypting));
         CompactionPolicy garbage = CompactionPolicy.ofProcess();
         ReplicationInbox inbox = made.newInbox(garbage::collect, context);
         consumer = vertx.eventBus().localConsumer(node.store(), message -> inbox.take(message));
@@ -145,12 +135,18 @@ public final class StoreVerticle extends VerticleBase {
             vertx.setPeriodic(Housekeeping.CYCLE_MILLIS, timer -> housekeeping.cycle());
             vertx.setPeriodic(1000, timer -> serving.everySecond());
             process.listening();
-            load(made);
+            made.datasetLoader.start(new ServerConnections(vertx, encrypting::ofReplication), failure -> {
+                if (failure == null) {
+                    ready.complete();
+                } else {
+                    ready.fail(new DataNotLoadedException(failure));
+                }
+            });
         });
     }
 
     /** Sends the TLS settings to the replication verticle, which was deployed before they were loaded. */
-    private void tellEncryption(StoreServer made, CurrentEncryption encrypting) {
+    private void sendEncryption(StoreServer made, CurrentEncryption encrypting) {
         made.outbox.tell(new ToReplication.ConfigChanged(ReplicationSettings.of(config, encrypting.ofReplication())));
     }
 
@@ -242,115 +238,6 @@ public final class StoreVerticle extends VerticleBase {
         takingChanges = false;
         server().outbox.sendPersistedChanges();
         Objects.requireNonNull(clients, "not started").changesSent();
-    }
-
-    // ------------------------------------------------------------------ loading at start-up
-
-    private void load(StoreServer made) {
-        Path dump = config.getPath("dbfilename");
-        Path aofDirectory = config.getPath("appenddirname");
-        made.snapshotEnvironment.workers().execute(() -> {
-            LeftoverFiles.delete(Objects.requireNonNull(dump.getParent()), dump, log);
-            LeftoverFiles.delete(aofDirectory, dump, log);
-        });
-        if (!config.getBool("appendonly")) {
-            loadDump(made);
-            return;
-        }
-        new AppendOnlyLoad(
-                        made.instance,
-                        made.dataset,
-                        made.commands,
-                        made.dispatcher,
-                        made.loader,
-                        made.snapshotEnvironment,
-                        outcome -> {
-                            made.instance.clock.tick();
-                            switch (outcome) {
-                                case AppendOnlyLoad.Outcome.Loaded loaded -> {
-                                    StoredPosition.Point point = loaded.point();
-                                    if (point != null) {
-                                        made.roles.restore(
-                                                point.replid(), point.offset(), point.localWrites(), loaded.recent());
-                                    }
-                                    made.master.select(loaded.database());
-                                    made.dataset.persistence.dirty = 0;
-                                    made.appendOnly.resume(
-                                            loaded.files(),
-                                            point == null ? 0 : point.verbatimBytes(),
-                                            pauseUntilStarted(made));
-                                }
-                                case AppendOnlyLoad.Outcome.Nothing none -> loadDump(made);
-                                case AppendOnlyLoad.Outcome.Failed(String reason) ->
-                                    ready.fail(new DataNotLoadedException(reason));
-                            }
-                        })
-                .startWithRecovery(new ServerConnections(vertx, Objects.requireNonNull(encryption)::ofReplication));
-    }
-
-    private void loadDump(StoreServer made) {
-        boolean replica = config.master() != null;
-        made.loader.file(
-                config.getPath("dbfilename"),
-                replica ? DumpLoader.Purpose.START_AS_REPLICA : DumpLoader.Purpose.START_AS_MASTER,
-                outcome -> {
-                    made.instance.clock.tick();
-                    switch (outcome) {
-                        case DumpLoader.Outcome.Loaded(LoadedDump dump) -> {
-                            loaded(made, dump);
-                            createAof(made);
-                        }
-                        case DumpLoader.Outcome.NoFile none -> createAof(made);
-                        case DumpLoader.Outcome.Failed(String reason) -> ready.fail(new DataNotLoadedException(reason));
-                        case DumpLoader.Outcome.CutOff(String reason) -> ready.fail(new DataNotLoadedException(reason));
-                        case DumpLoader.Outcome.Cancelled cancelled -> ready.fail("the load was given up");
-                    }
-                });
-    }
-
-    private void createAof(StoreServer made) {
-        if (config.getBool("appendonly")) {
-            made.appendOnly.create(pauseUntilStarted(made));
-        } else {
-            begin(made, null);
-        }
-    }
-
-    /** Pauses all clients until the AOF is open, so that no write is acknowledged without it. */
-    private Consumer<@Nullable String> pauseUntilStarted(StoreServer made) {
-        made.clients.pauses.begin(Pauses.Purpose.FIRST_FILE, Long.MAX_VALUE, true);
-        return failure -> {
-            begin(made, failure);
-            if (failure == null) {
-                made.clients.pauses.end(Pauses.Purpose.FIRST_FILE);
-            }
-        };
-    }
-
-    private void loaded(StoreServer made, LoadedDump dump) {
-        made.loader.adopt(dump, made.dataset.keyspace);
-        log.log(Level.INFO, String.format(Locale.ROOT, "DB loaded from disk: %.3f seconds", dump.milliseconds() / 1e3));
-        ReplicationPoint point = dump.point();
-        if (point == null) {
-            return;
-        }
-        made.roles.restore(point.replid(), point.offset(), point.localWrites(), new byte[0]);
-        made.master.select(Math.max(0, point.database()));
-        for (LoadedDump.DroppedKey dropped : dump.dropped()) {
-            made.dataset.changes.add(dropped.database(), DEL, dropped.key());
-        }
-        made.dataset.changes.endUnit(false);
-    }
-
-    private void begin(StoreServer made, @Nullable String failure) {
-        made.dataset.persistence.loading = false;
-        if (failure != null) {
-            log.log(Level.WARNING, failure);
-            ready.fail(new DataNotLoadedException(failure));
-            return;
-        }
-        made.roles.begin();
-        ready.complete();
     }
 
     @Override
@@ -454,8 +341,8 @@ public final class StoreVerticle extends VerticleBase {
             return Future.succeededFuture("The server is starting.");
         }
         Promise<String> reason = Promise.promise();
-        context.runOnContext(
-                turn -> reason.complete(Objects.requireNonNullElse(Readiness.notReadyReason(server()), "")));
+        context.runOnContext(turn -> reason.complete(
+                Objects.requireNonNullElse(server().dispatcher.checks().notReadyReason(), "")));
         return reason.future();
     }
 

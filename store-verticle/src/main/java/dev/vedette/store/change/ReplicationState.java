@@ -147,6 +147,11 @@ public final class ReplicationState {
 
     // ------------------------------------------------------------------ role
 
+    /** Returns whether this server is a replica and its role has not changed since the given term. */
+    public boolean isReplicaIn(long givenTerm) {
+        return term == givenTerm && isReplica();
+    }
+
     /** Returns the term, which increases with every role change. */
     public long term() {
         return term;

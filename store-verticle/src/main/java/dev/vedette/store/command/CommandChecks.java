@@ -162,6 +162,23 @@ public final class CommandChecks {
         return lacksReplicas() ? Errors.NOREPLICAS : null;
     }
 
+    /**
+     * Returns why the server is not ready for clients, as a sentence, or null. A server that is out of memory stays
+     * ready, because it must still receive the commands that free memory.
+     */
+    public @Nullable String notReadyReason() {
+        if (dataset.persistence.loading) {
+            return "The server is loading its data.";
+        }
+        if (!dataset.replication.isReplica()) {
+            return writeRefusal();
+        }
+        if (!dataset.replication.isSettled) {
+            return "The replica waits for the first synchronization with its master.";
+        }
+        return isStale() ? "The replica has lost its master, and replica-serve-stale-data is no." : null;
+    }
+
     /** Returns the MISCONF error if an RDB or AOF failure blocks writes, otherwise null. */
     private @Nullable String diskError() {
         if (dataset.persistence.isSavingBroken() && instance.settings.stopWritesOnBgsaveError) {

@@ -21,6 +21,9 @@ public interface Scripts {
     /** Runs a task immediately if no script is running, and otherwise after the command that runs the script. */
     void afterwards(Runnable task);
 
+    /** Returns whether work that touches the data must be deferred with {@link #afterwards} to keep its order. */
+    boolean mustDefer();
+
     /** Runs work that was deferred while scripts ran. Called after each top-level command. */
     void settle();
 }

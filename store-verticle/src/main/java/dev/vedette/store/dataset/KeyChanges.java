@@ -71,12 +71,16 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Notifies WATCH, blocked clients and client tracking that a key was modified or deleted. */
     public void touched(Database database, byte[] key) {
+        touched(database, key, true);
+    }
+
+    private void touched(Database database, byte[] key, boolean byCommand) {
         watches.touched(database, key);
         if (keyWaits.hasWaitsThatFailOnDelete()) {
             keyWaits.keyTouched(database.number(), key);
         }
         if (tracking.isActive()) {
-            tracking.touched(key, true);
+            tracking.touched(key, byCommand);
         }
     }
 
@@ -132,7 +136,7 @@ public final class KeyChanges implements KeyspaceListener {
             changes.add(database.number(), settings.lazyfreeLazyExpire ? UNLINK : DEL, key);
         }
         publish(NotifyClass.EXPIRED, "expired", key, database.number());
-        touchedByTime(database, key);
+        touched(database, key, false);
     }
 
     @Override
@@ -150,17 +154,7 @@ public final class KeyChanges implements KeyspaceListener {
         if (emptied) {
             publish(NotifyClass.GENERIC, "del", key, database.number());
         }
-        touchedByTime(database, key);
-    }
-
-    private void touchedByTime(Database database, byte[] key) {
-        watches.touched(database, key);
-        if (keyWaits.hasWaitsThatFailOnDelete()) {
-            keyWaits.keyTouched(database.number(), key);
-        }
-        if (tracking.isActive()) {
-            tracking.touched(key, false);
-        }
+        touched(database, key, false);
     }
 
     @Override

@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Loads the AOF: an RDB base through the {@link DumpLoader}, commands through {@link FileReplay}. Runs on the event loop. */
-public final class AppendOnlyLoad {
+final class AppendOnlyLoad {
 
-    public sealed interface Outcome {
+    sealed interface Outcome {
         /**
          * @param point the verified replication position, or null
          * @param recent the last bytes of the stream, to seed the backlog
@@ -69,7 +69,7 @@ public final class AppendOnlyLoad {
     private long loadedBytes;
 
     /** @param done receives the outcome on the event loop */
-    public AppendOnlyLoad(
+    AppendOnlyLoad(
             Instance instance,
             Dataset dataset,
             CommandTable commands,
@@ -91,7 +91,7 @@ public final class AppendOnlyLoad {
     }
 
     /** Starts the load at server start-up. With {@code aof-recover-tail}, a master also queries its former replicas. */
-    public void startWithRecovery(OtherServers replicas) {
+    void startWithRecovery(OtherServers replicas) {
         toReplicas = instance.config.master() == null && instance.config.getBool("aof-recover-tail") ? replicas : null;
         start();
     }

@@ -1,8 +1,8 @@
 /**
- * Loads the append-only file at start-up and for DEBUG LOADAOF.
+ * Loads the dataset from the AOF or the RDB file at start-up, and from the AOF for DEBUG LOADAOF.
  *
- * <p>Input: the files that the AOF manifest lists. Output: the dataset, and the replication position that the files end
- * at. Thread: the store's event loop; worker threads read the files.
+ * <p>Input: the RDB file, or the files that the AOF manifest lists. Output: the dataset, and the replication position
+ * that the files end at. Thread: the store's event loop; worker threads read the files.
  */
 @NullMarked
 package dev.vedette.store.load;

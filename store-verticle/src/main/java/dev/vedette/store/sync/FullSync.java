@@ -3,9 +3,9 @@ package dev.vedette.store.sync;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.appendonly.AppendOnlyFile;
+import dev.vedette.store.command.Scripts;
 import dev.vedette.store.connection.MasterConnection;
 import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.family.scripting.Scripting;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.snapshot.DumpLoader;
@@ -47,7 +47,7 @@ public final class FullSync {
 
     private final Instance instance;
     private final Dataset dataset;
-    private final Scripting scripting;
+    private final Scripts scripts;
     private final Roles roles;
     private final MasterConnection master;
     private final Saving saving;
@@ -60,7 +60,7 @@ public final class FullSync {
     public FullSync(
             Instance instance,
             Dataset dataset,
-            Scripting scripting,
+            Scripts scripts,
             Roles roles,
             MasterConnection master,
             Saving saving,
@@ -69,7 +69,7 @@ public final class FullSync {
             Runnable garbage) {
         this.instance = instance;
         this.dataset = dataset;
-        this.scripting = scripting;
+        this.scripts = scripts;
         this.roles = roles;
         this.master = master;
         this.saving = saving;
@@ -80,10 +80,6 @@ public final class FullSync {
 
     private void log(String line) {
         instance.log.log(Level.INFO, line);
-    }
-
-    private boolean isPresent(long term) {
-        return term == dataset.replication.term() && dataset.replication.isReplica();
     }
 
     /** A new term means that an operator or sentinel changed the master, so the next refusal is logged again. */
@@ -99,7 +95,7 @@ public final class FullSync {
      * instead.
      */
     void arrives(ToStore.SnapshotArrives arriving) {
-        if (isPresent(arriving.term())) {
+        if (dataset.replication.isReplicaIn(arriving.term())) {
             begin(arriving.term());
             loader.ahead(Path.of(arriving.path()), arriving.source(), dataset.keyspace.size() == 0);
         }
@@ -107,7 +103,7 @@ public final class FullSync {
 
     /** Loads the master's RDB and makes it the current dataset. */
     void load(ToStore.LoadSnapshot request, Answer answer) {
-        if (!isPresent(request.term())) {
+        if (!dataset.replication.isReplicaIn(request.term())) {
             loader.dropAhead();
             if (request.path() != null) {
                 saving.received(Path.of(request.path())).discard();
@@ -125,7 +121,7 @@ public final class FullSync {
             load = stream(Objects.requireNonNull(request.source()), request, answer);
         } else {
             ReceivedDump file = saving.received(Path.of(path));
-            load = loader.received(file.path(), () -> makeRoom(request.term(), file), done(request, file, answer));
+            load = loader.received(file.path(), () -> dropOldData(request.term(), file), done(request, file, answer));
         }
         roles.loading(load::cancel);
     }
@@ -138,12 +134,12 @@ public final class FullSync {
     }
 
     private Consumer<Outcome> done(ToStore.LoadSnapshot request, @Nullable ReceivedDump file, Answer answer) {
-        return outcome -> scripting.afterwards(() -> ended(request, file, outcome, answer));
+        return outcome -> scripts.afterwards(() -> ended(request, file, outcome, answer));
     }
 
     /** Drops the old dataset and its replication history, now that the new RDB has been validated. */
-    private void makeRoom(long term, ReceivedDump file) {
-        if (!isPresent(term)) {
+    private void dropOldData(long term, ReceivedDump file) {
+        if (!dataset.replication.isReplicaIn(term)) {
             return;
         }
         stopSaving();
@@ -172,7 +168,7 @@ public final class FullSync {
         instance.clock.tick();
         roles.loading(() -> {});
         if (outcome instanceof Outcome.Loaded(LoadedDump dump)) {
-            if (isPresent(request.term())) {
+            if (dataset.replication.isReplicaIn(request.term())) {
                 answer.loaded(activate(request, file, dump));
                 return;
             }

@@ -4,9 +4,9 @@ import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.StreamFeed;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.store.command.Scripts;
 import dev.vedette.store.connection.MasterConnection;
 import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.family.scripting.Scripting;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.ReplicationReports;
@@ -23,7 +23,7 @@ public final class ReplicationInbox {
 
     private final Clock clock;
     private final Dataset dataset;
-    private final Scripting scripting;
+    private final Scripts scripts;
     private final ReplicationOutbox outbox;
     private final Roles roles;
     private final ReplicationReports reports;
@@ -36,7 +36,7 @@ public final class ReplicationInbox {
     public ReplicationInbox(
             Clock clock,
             Dataset dataset,
-            Scripting scripting,
+            Scripts scripts,
             ReplicationOutbox outbox,
             Roles roles,
             ReplicationReports reports,
@@ -46,7 +46,7 @@ public final class ReplicationInbox {
             Context context) {
         this.clock = clock;
         this.dataset = dataset;
-        this.scripting = scripting;
+        this.scripts = scripts;
         this.outbox = outbox;
         this.roles = roles;
         this.reports = reports;
@@ -57,14 +57,14 @@ public final class ReplicationInbox {
     }
 
     public void take(Message<ToStore> message) {
-        if (scripting.mustDefer() && touchesData(message.body())) {
-            scripting.afterwards(() -> take(message));
+        if (scripts.mustDefer() && touchesData(message.body())) {
+            scripts.afterwards(() -> take(message));
             return;
         }
         clock.tick();
         switch (message.body()) {
             case ToStore.ApplyStream apply -> {
-                if (isPresent(apply.term())) {
+                if (dataset.replication.isReplicaIn(apply.term())) {
                     master.apply(apply.bytes());
                 }
             }
@@ -73,7 +73,7 @@ public final class ReplicationInbox {
             case ToStore.StopApplying stop
             when dataset.appendOnly.reloading -> message.fail(1, "the append-only file is being loaded");
             case ToStore.StopApplying stop ->
-                reply(message, isPresent(stop.term()) ? master.stop() : outbox.identity());
+                reply(message, dataset.replication.isReplicaIn(stop.term()) ? master.stop() : outbox.identity());
             case ToStore.OpenStream open -> reply(message, roles.open(open.freshReplid()));
             case ToStore.SnapshotRequest request ->
                 snapshots.request(request, this::cut, identity -> reply(message, identity));
@@ -97,7 +97,7 @@ public final class ReplicationInbox {
 
         @Override
         public boolean isReady() {
-            return context.nettyEventLoop().inEventLoop() && !scripting.mustDefer();
+            return context.nettyEventLoop().inEventLoop() && !scripts.mustDefer();
         }
 
         @Override
@@ -107,7 +107,7 @@ public final class ReplicationInbox {
 
         private void apply(Buffer bytes) {
             clock.tick();
-            if (isPresent(term)) {
+            if (dataset.replication.isReplicaIn(term)) {
                 master.apply(bytes);
             }
         }
@@ -142,10 +142,6 @@ public final class ReplicationInbox {
 
     private static void reply(Message<ToStore> message, Object answer) {
         message.reply(answer, LocalCodec.OPTIONS);
-    }
-
-    private boolean isPresent(long term) {
-        return term == dataset.replication.term() && dataset.replication.isReplica();
     }
 
     /**

@@ -1,7 +1,8 @@
 /**
  * Threading primitives: kernel scheduling hints, nested event-loop iterations and batched queues between threads.
  *
- * <p>The records in a queue are opaque to this package. Each class documents which threads may use it.
+ * <p>Input: opaque records from one thread. Output: the same records, in order, on another. Each class documents which
+ * threads may use it.
  */
 @NullMarked
 package dev.vedette.store.thread;

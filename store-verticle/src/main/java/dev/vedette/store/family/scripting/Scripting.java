@@ -132,7 +132,7 @@ public final class Scripting implements Scripts {
         }
     }
 
-    /** Returns whether work that touches the data must be deferred with {@link #afterwards} to keep its order. */
+    @Override
     public boolean mustDefer() {
         return current != null || !afterwards.isEmpty();
     }

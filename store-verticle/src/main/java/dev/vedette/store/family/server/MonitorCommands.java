@@ -12,7 +12,7 @@ import dev.vedette.store.session.Session;
 import java.util.List;
 import java.util.Set;
 
-/** The MONITOR command. {@link CommandObserver} sends the executed commands to the monitors. */
+/** The MONITOR command. {@link dev.vedette.store.command.CommandRecorder} sends the executed commands to the monitors. */
 public final class MonitorCommands {
 
     private static final String GROUP = "server";
