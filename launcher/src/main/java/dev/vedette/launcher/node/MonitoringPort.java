@@ -1,7 +1,7 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.console.metrics.InfoMetrics;
-import dev.vedette.console.metrics.MonitoringRoutes;
+import dev.vedette.metrics.InfoMetrics;
+import dev.vedette.metrics.MonitoringRoutes;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;

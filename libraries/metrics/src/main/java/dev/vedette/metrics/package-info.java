@@ -1,4 +1,7 @@
-/** Prometheus metrics and health probes. */
+/**
+ * Prometheus metrics and health probes. Input: a node's INFO. Output: {@code /metrics}, {@code /health/live} and
+ * {@code /health/ready}. The routes run on an event loop; the metrics text is rendered on a worker thread.
+ */
 @NullMarked
 package dev.vedette.metrics;
 

@@ -1,6 +1,7 @@
 package dev.vedette.replication.replica;
 
 import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.info.InfoFields;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -28,14 +29,8 @@ record MasterInfo(String replid, String replid2, long secondOffset, boolean empt
      */
     static MasterInfo of(String info) {
         Map<String, String> fields = new HashMap<>();
-        boolean keys = false;
-        for (String line : info.split("\r\n")) {
-            int colon = line.indexOf(':');
-            if (colon > 0) {
-                fields.put(line.substring(0, colon), line.substring(colon + 1));
-                keys |= line.startsWith("db") && Character.isDigit(line.charAt(2));
-            }
-        }
+        InfoFields.scan(info, fields::put);
+        boolean keys = fields.keySet().stream().anyMatch(field -> field.matches("db\\d+"));
         String replid = fields.get("master_replid");
         String replid2 = fields.get("master_replid2");
         String second = fields.get("second_repl_offset");

@@ -1,15 +1,17 @@
 package dev.vedette.sentinel.observe;
 
+import dev.vedette.info.InfoFields;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DatasetSummary;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Persistence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Parses INFO replies. Missing fields keep their defaults, and malformed numbers are read as 0. */
-public final class InfoReader {
+/** Extracts the sentinel's inputs from INFO. Missing fields keep their defaults, and malformed numbers are read as 0. */
+public final class InfoReader implements InfoFields.Visitor {
 
     private static final int RUN_ID_LENGTH = 40;
     private static final int DEFAULT_PRIORITY = 100;
@@ -51,14 +53,7 @@ public final class InfoReader {
      */
     public static Info read(String text, Info.Role believed) {
         InfoReader info = new InfoReader();
-        for (String line : text.split("\r?\n")) {
-            int colon = line.indexOf(':');
-            if (colon > 0) {
-                info.read(line.substring(0, colon), line.substring(colon + 1));
-            } else if (line.equals("# Keyspace")) {
-                info.hasKeyspaceSection = true;
-            }
-        }
+        InfoFields.scan(text, info);
         Info.Role role = info.roleKnown ? info.role : believed;
         boolean isReplica = role == Info.Role.REPLICA;
         @Nullable String host = info.masterHost;
@@ -87,7 +82,13 @@ public final class InfoReader {
                 loadedKeys == 0 && loadedExpired == 0 && !appendOnly);
     }
 
-    private void read(String field, String value) {
+    @Override
+    public void section(String name) {
+        hasKeyspaceSection |= name.equals("Keyspace");
+    }
+
+    @Override
+    public void field(String field, String value) {
         switch (field) {
             case "run_id" -> runId = value.length() >= RUN_ID_LENGTH ? value.substring(0, RUN_ID_LENGTH) : runId;
             case "role" -> {
@@ -116,8 +117,8 @@ public final class InfoReader {
             default -> {
                 if (field.matches("slave\\d+")) {
                     addReplica(value);
-                } else if (field.matches("db\\d+") && value.startsWith("keys=")) {
-                    keys += number(value.substring("keys=".length()).split(",")[0]);
+                } else if (field.matches("db\\d+")) {
+                    keys += number(InfoFields.parts(value).getOrDefault("keys", ""));
                 }
             }
         }
@@ -125,30 +126,17 @@ public final class InfoReader {
 
     /** Parses {@code ip=127.0.0.1,port=6380,...}, or {@code 127.0.0.1,6380,online} from Redis before 2.8. */
     private void addReplica(String value) {
-        String host = "";
-        long port = -1;
-        String[] parts = value.split(",");
-        if (!value.contains("ip=") && parts.length >= 3) {
-            host = parts[0];
-            port = number(parts[1]);
-        }
-        for (String part : parts) {
-            if (part.startsWith("ip=")) {
-                host = part.substring("ip=".length());
-            } else if (part.startsWith("port=")) {
-                port = number(part.substring("port=".length()));
-            }
-        }
+        Map<String, String> named = InfoFields.parts(value);
+        String[] positional = value.split(",");
+        boolean legacy = !named.containsKey("ip") && positional.length >= 3;
+        String host = legacy ? positional[0] : named.getOrDefault("ip", "");
+        long port = number(named.getOrDefault("port", legacy ? positional[1] : ""));
         if (!host.isEmpty() && port > 0 && port <= 65535) {
             replicas.add(Address.of(host, (int) port));
         }
     }
 
     private static long number(String text) {
-        try {
-            return Long.parseLong(text.strip());
-        } catch (NumberFormatException notANumber) {
-            return 0;
-        }
+        return InfoFields.whole(text.strip(), 0);
     }
 }

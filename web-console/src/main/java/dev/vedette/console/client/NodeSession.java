@@ -2,8 +2,8 @@ package dev.vedette.console.client;
 
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
-import dev.vedette.console.observe.InfoFields;
 import dev.vedette.console.observe.NodeLink;
+import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;

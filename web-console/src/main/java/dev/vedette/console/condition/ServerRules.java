@@ -2,8 +2,8 @@ package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
-import dev.vedette.console.observe.InfoFields;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.info.InfoFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

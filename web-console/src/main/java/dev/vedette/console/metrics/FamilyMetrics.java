@@ -2,6 +2,8 @@ package dev.vedette.console.metrics;
 
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.metrics.InfoMetrics;
+import dev.vedette.metrics.Samples;
 import dev.vedette.wire.tls.CertificateInfo;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.vertx.core.buffer.Buffer;

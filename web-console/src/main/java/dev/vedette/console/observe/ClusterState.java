@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.info.InfoFields;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;

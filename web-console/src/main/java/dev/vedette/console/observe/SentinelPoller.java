@@ -1,6 +1,7 @@
 package dev.vedette.console.observe;
 
 import dev.vedette.console.Logins;
+import dev.vedette.info.InfoFields;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import java.util.ArrayList;

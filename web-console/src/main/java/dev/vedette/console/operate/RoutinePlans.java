@@ -2,7 +2,7 @@ package dev.vedette.console.operate;
 
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Replies;
-import dev.vedette.console.observe.InfoFields;
+import dev.vedette.info.InfoFields;
 import java.util.Map;
 
 /** Builds the plans for all operations except failover. Each plan applies to {@link Situation#target}. */

@@ -1,7 +1,7 @@
 package dev.vedette.console.operate;
 
 import dev.vedette.console.ConsoleOptions;
-import dev.vedette.console.observe.InfoFields;
+import dev.vedette.info.InfoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

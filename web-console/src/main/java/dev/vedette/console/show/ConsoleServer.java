@@ -6,7 +6,7 @@ import dev.vedette.console.access.Access;
 import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Role;
-import dev.vedette.console.metrics.MonitoringRoutes;
+import dev.vedette.console.metrics.ConsoleMonitoring;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
 import io.vertx.core.Future;
@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The console's HTTP server. {@link MonitoringRoutes} and {@link Access} add further routes.
+ * The console's HTTP server. {@link ConsoleMonitoring} and {@link Access} add further routes.
  *
  * <pre>
  *   GET  /              the page
@@ -127,7 +127,7 @@ public final class ConsoleServer {
         } else {
             router.get("/api/state").handler(this::summaryForOwnHost);
         }
-        router.route("/*").subRouter(MonitoringRoutes.ofConsole(vertx, cluster, tls::inUse, clock));
+        router.route("/*").subRouter(ConsoleMonitoring.routes(vertx, cluster, tls::inUse, clock));
         api.get("/api/state", Role.VIEWER, request -> {
             show();
             return Future.succeededFuture(state.full());

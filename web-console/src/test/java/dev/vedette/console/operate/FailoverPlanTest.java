@@ -3,7 +3,7 @@ package dev.vedette.console.operate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.vedette.console.observe.InfoFields;
+import dev.vedette.info.InfoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,9 +1,5 @@
-package dev.vedette.console.metrics;
+package dev.vedette.metrics;
 
-import dev.vedette.console.observe.ClusterState;
-import dev.vedette.console.observe.ClusterView;
-import dev.vedette.console.observe.NodeView;
-import dev.vedette.wire.tls.CertificateInfo;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -13,8 +9,6 @@ import io.vertx.ext.healthchecks.Status;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.healthchecks.HealthCheckHandler;
-import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -41,7 +35,7 @@ public final class MonitoringRoutes {
         router.get("/metrics")
                 .handler(context -> metrics.get()
                         .onSuccess(text -> context.response()
-                                .putHeader("Content-Type", InfoMetrics.contentType())
+                                .putHeader("Content-Type", Samples.contentType())
                                 .putHeader("Cache-Control", "no-store")
                                 .end(text))
                         .onFailure(failure -> refuse(context, failure)));
@@ -57,33 +51,6 @@ public final class MonitoringRoutes {
                                 .onComplete(check));
         router.get("/health/ready").handler(HealthCheckHandler.createWithHealthChecks(ready));
         return router;
-    }
-
-    /**
-     * Creates the console's routes, which cover all known nodes. The console is always ready, whatever the state of the
-     * nodes.
-     */
-    public static Router ofConsole(
-            Vertx vertx, ClusterState cluster, Supplier<List<CertificateInfo>> certificates, LongSupplier clock) {
-        FailoverCounts failovers = new FailoverCounts(clock.getAsLong());
-        return of(
-                vertx,
-                () -> {
-                    long nowMillis = clock.getAsLong();
-                    ClusterView view = cluster.view(nowMillis);
-                    List<String> masters = view.nodes().stream()
-                            .flatMap(node -> node.sentinelViews().stream())
-                            .map(NodeView.SentinelView::master)
-                            .distinct()
-                            .toList();
-                    FamilyMetrics family = new FamilyMetrics(
-                            view,
-                            failovers.count(view.failovers(), masters),
-                            cluster.silentOnBus(nowMillis).size(),
-                            certificates.get());
-                    return vertx.executeBlocking(family::text, false);
-                },
-                () -> Future.succeededFuture(""));
     }
 
     private static void refuse(RoutingContext context, Throwable failure) {

@@ -1,4 +1,4 @@
-package dev.vedette.console.metrics;
+package dev.vedette.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package dev.vedette.console.observe;
+package dev.vedette.info;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -20,31 +20,52 @@ public record InfoFields(Map<String, Map<String, String>> sections) {
 
     public static final InfoFields EMPTY = new InfoFields(Map.of());
 
-    /** Parses INFO output with CRLF or LF line endings. */
-    public static InfoFields parse(String text) {
-        Map<String, Map<String, String>> sections = new LinkedHashMap<>();
-        String section = "";
-        int fields = 0;
+    /** Receives the lines of INFO output in order. */
+    @FunctionalInterface
+    public interface Visitor {
+        /** Receives a section header, even if the section has no fields. */
+        default void section(String name) {}
+
+        void field(String name, String value);
+    }
+
+    /** Passes every header and field to the visitor, without size limits. Accepts CRLF and LF line endings. */
+    public static void scan(String text, Visitor visitor) {
         int at = 0;
-        while (at < text.length() && fields < FIELDS_MAX) {
+        while (at < text.length()) {
             int end = text.indexOf('\n', at);
             end = end < 0 ? text.length() : end;
             String line = text.substring(at, end > at && text.charAt(end - 1) == '\r' ? end - 1 : end);
             at = end + 1;
-            if (line.startsWith("#")) {
-                section = line.substring(1).strip();
-                continue;
-            }
             int colon = line.indexOf(':');
-            if (colon > 0) {
-                String value = line.substring(colon + 1);
-                sections.computeIfAbsent(section, s -> new LinkedHashMap<>())
-                        .put(
-                                line.substring(0, colon),
-                                value.length() > VALUE_LENGTH_MAX ? value.substring(0, VALUE_LENGTH_MAX) : value);
-                fields++;
+            if (line.startsWith("#")) {
+                visitor.section(line.substring(1).strip());
+            } else if (colon > 0) {
+                visitor.field(line.substring(0, colon), line.substring(colon + 1));
             }
         }
+    }
+
+    /** Parses INFO output, within {@link #FIELDS_MAX} and {@link #VALUE_LENGTH_MAX}. Omits empty sections. */
+    public static InfoFields parse(String text) {
+        Map<String, Map<String, String>> sections = new LinkedHashMap<>();
+        scan(text, new Visitor() {
+            private String section = "";
+            private int fields;
+
+            @Override
+            public void section(String name) {
+                section = name;
+            }
+
+            @Override
+            public void field(String name, String value) {
+                if (fields++ < FIELDS_MAX) {
+                    sections.computeIfAbsent(section, first -> new LinkedHashMap<>())
+                            .put(name, value.substring(0, Math.min(value.length(), VALUE_LENGTH_MAX)));
+                }
+            }
+        });
         sections.replaceAll((name, values) -> Collections.unmodifiableMap(values));
         return new InfoFields(Collections.unmodifiableMap(sections));
     }
@@ -77,7 +98,8 @@ public record InfoFields(Map<String, Map<String, String>> sections) {
         return parts;
     }
 
-    static long whole(String text, long missing) {
+    /** Parses an integer, or returns {@code missing} if the text is not one. */
+    public static long whole(String text, long missing) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException absentOrOther) {

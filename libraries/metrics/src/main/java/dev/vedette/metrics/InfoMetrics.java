@@ -1,6 +1,6 @@
-package dev.vedette.console.metrics;
+package dev.vedette.metrics;
 
-import dev.vedette.console.observe.InfoFields;
+import dev.vedette.info.InfoFields;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -54,13 +54,8 @@ public final class InfoMetrics {
         return samples.text();
     }
 
-    /** Returns the content type of {@link #text}. */
-    public static String contentType() {
-        return Samples.contentType();
-    }
-
     /** Adds the metrics of a reachable node, with the labels {@code node}. */
-    static void add(InfoFields info, Labels node, long nowMillis, Samples into) {
+    public static void add(InfoFields info, Labels node, long nowMillis, Samples into) {
         InfoMetrics metrics = new InfoMetrics(info, node, into);
         up(node, true, into);
         PlainFields.add(info, node, into);
@@ -72,7 +67,8 @@ public final class InfoMetrics {
         }
     }
 
-    static void up(Labels node, boolean up, Samples into) {
+    /** Adds {@code redis_up}, the only metric of an unreachable node. */
+    public static void up(Labels node, boolean up, Samples into) {
         into.gauge("redis_up", "Whether the server or sentinel is reachable.", node, up ? 1 : 0);
     }
 

@@ -1,16 +1,12 @@
-package dev.vedette.console.metrics;
+package dev.vedette.metrics;
 
-import dev.vedette.console.observe.InfoFields;
+import dev.vedette.file.Resources;
+import dev.vedette.info.InfoFields;
 import io.prometheus.metrics.model.snapshots.Labels;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 
-/** Exports the INFO fields that map directly to one metric, as listed in {@code vedette-metrics/info.txt}. */
+/** Exports the INFO fields that map directly to one metric, as listed in {@code info.txt}. */
 final class PlainFields {
 
     private record Row(Samples.Type type, String metric, String field, String help) {}
@@ -45,21 +41,14 @@ final class PlainFields {
     }
 
     private static List<Row> read() {
-        try (InputStream table = Objects.requireNonNull(
-                PlainFields.class.getResourceAsStream("/vedette-metrics/info.txt"),
-                "vedette-metrics/info.txt is missing")) {
-            return new String(table.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                    .map(line -> line.split(" +"))
-                    .map(words -> new Row(
-                            Samples.Type.valueOf(words[0].toUpperCase(Locale.ROOT)),
-                            words[1],
-                            words[2],
-                            "INFO field " + words[2] + "."))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.lines(PlainFields.class, "info.txt").stream()
+                .filter(line -> !line.isEmpty())
+                .map(line -> line.split(" +"))
+                .map(words -> new Row(
+                        Samples.Type.valueOf(words[0].toUpperCase(Locale.ROOT)),
+                        words[1],
+                        words[2],
+                        "INFO field " + words[2] + "."))
+                .toList();
     }
 }

@@ -1,8 +1,9 @@
-package dev.vedette.console.observe;
+package dev.vedette.info;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.ForAll;
@@ -60,5 +61,24 @@ class InfoFieldsTest {
     @Property
     void neverFailsWhateverANodeSends(@ForAll String text) {
         assertTrue(InfoFields.parse(text).sections().size() <= text.length() + 1);
+    }
+
+    @Test
+    void scanHasNoLimitsAndReportsEmptySections() {
+        String value = "y".repeat(InfoFields.VALUE_LENGTH_MAX + 1);
+        List<String> lines = new ArrayList<>();
+        String text = "f:1\r\n".repeat(InfoFields.FIELDS_MAX) + "last:" + value + "\n# Keyspace\r\n";
+        InfoFields.scan(text, new InfoFields.Visitor() {
+            @Override
+            public void section(String name) {
+                lines.add("#" + name);
+            }
+
+            @Override
+            public void field(String name, String content) {
+                lines.add(name + "=" + content);
+            }
+        });
+        assertEquals(List.of("last=" + value, "#Keyspace"), lines.subList(InfoFields.FIELDS_MAX, lines.size()));
     }
 }

@@ -1,4 +1,4 @@
-package dev.vedette.console.metrics;
+package dev.vedette.metrics;
 
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -21,7 +21,7 @@ import java.util.Map;
  * Collects the samples of one scrape and writes them grouped by metric. A duplicate sample replaces the earlier one.
  * Not thread-safe.
  */
-final class Samples {
+public final class Samples {
 
     enum Type {
         GAUGE,
@@ -37,12 +37,12 @@ final class Samples {
     private final Map<String, Metric> metrics = new LinkedHashMap<>();
 
     /** Adds a gauge sample; skips NaN. */
-    void gauge(String name, String help, Labels labels, double value) {
+    public void gauge(String name, String help, Labels labels, double value) {
         add(Type.GAUGE, name, help, labels, value);
     }
 
     /** Adds a counter sample; skips NaN and negative values. */
-    void counter(String name, String help, Labels labels, double value) {
+    public void counter(String name, String help, Labels labels, double value) {
         add(Type.COUNTER, name, help, labels, value);
     }
 
@@ -61,7 +61,7 @@ final class Samples {
     }
 
     /** Renders all samples in the Prometheus text format. */
-    Buffer text() {
+    public Buffer text() {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
         metrics.forEach((name, metric) -> all.metricSnapshot(snapshot(name, metric)));
         ByteArrayOutputStream out = new ByteArrayOutputStream(64 << 10);
