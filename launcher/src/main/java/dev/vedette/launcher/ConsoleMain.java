@@ -1,11 +1,11 @@
 package dev.vedette.launcher;
 
-import dev.vedette.console.ConsoleCertificates;
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.ConsoleTls;
 import dev.vedette.console.ConsoleVerticle;
 import dev.vedette.console.Logins;
 import dev.vedette.console.outbound.TrustedCas;
+import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.launcher.cluster.ClusterFile;
 import dev.vedette.launcher.cluster.ClusterKeys;
 import dev.vedette.launcher.cluster.ClusterMember;

@@ -1,6 +1,8 @@
 package dev.vedette.console;
 
 import dev.vedette.console.api.Role;
+import dev.vedette.console.settings.AccessSettings;
+import dev.vedette.console.settings.OpenIdSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +22,7 @@ public record AccessOptions(
         @Nullable Path usersFile,
         @Nullable OpenId openId,
         @Nullable Role anonymous,
-        boolean protectMetrics) {
+        boolean protectMetrics) implements AccessSettings {
 
     public static final AccessOptions DEFAULT = new AccessOptions(null, null, null, false);
     public static final String DEFAULT_USERS_FILE = "console-users.conf";
@@ -42,7 +44,8 @@ public record AccessOptions(
             String redirectUrl,
             List<String> scopes,
             String roleClaim,
-            Map<String, Role> roles) {
+            Map<String, Role> roles)
+            implements OpenIdSettings {
 
         public OpenId {
             URI url = ConsoleOptions.webUrl("the OpenID issuer", issuer);

@@ -1,6 +1,7 @@
 package dev.vedette.console;
 
-import java.net.InetAddress;
+import dev.vedette.console.settings.Addresses;
+import dev.vedette.console.settings.Settings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ public record ConsoleOptions(
         String historyFile,
         AccessOptions access,
         List<String> webhooks,
-        List<Path> outboundCaFiles) {
+        List<Path> outboundCaFiles)
+        implements Settings {
 
     public static final String DEFAULT_HOST = "127.0.0.1";
     public static final int DEFAULT_PORT = 8080;
@@ -315,16 +317,19 @@ public record ConsoleOptions(
     }
 
     /** Returns false only on loopback with default access settings; every user is then an administrator. */
+    @Override
     public boolean needsLogin() {
         return !isLoopback(host) || !access.equals(AccessOptions.DEFAULT);
     }
 
     /** Returns the users file, or null if users are kept in memory only. */
+    @Override
     public @Nullable Path usersFile() {
         return access.usersFile() != null ? access.usersFile() : besideHistory(AccessOptions.DEFAULT_USERS_FILE);
     }
 
     /** Resolves a file name in the history file's directory; returns null if nothing is stored on disk. */
+    @Override
     public @Nullable Path besideHistory(String name) {
         return historyFile.isEmpty() ? null : Path.of(historyFile).resolveSibling(name);
     }
@@ -342,9 +347,7 @@ public record ConsoleOptions(
      * @throws IllegalArgumentException if the address is malformed
      */
     public static String hostOf(String address) {
-        portOf(address);
-        String host = address.substring(0, address.lastIndexOf(':'));
-        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+        return Addresses.hostOf(address);
     }
 
     /**
@@ -353,25 +356,12 @@ public record ConsoleOptions(
      * @throws IllegalArgumentException if the address is malformed
      */
     public static int portOf(String address) {
-        int colon = address.lastIndexOf(':');
-        try {
-            int port = Integer.parseInt(address.substring(colon + 1));
-            if (colon > 0 && port > 0 && port <= 65535) {
-                return port;
-            }
-        } catch (NumberFormatException notANumber) {
-            // Reported below, like any other malformed address.
-        }
-        throw new IllegalArgumentException("not an address host:port: '" + address + "'");
+        return Addresses.portOf(address);
     }
 
     /** Returns whether the host is {@code localhost} or a loopback address. Performs no DNS lookup. */
     public static boolean isLoopback(String host) {
-        try {
-            return host.equals("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
-        } catch (IllegalArgumentException name) {
-            return false;
-        }
+        return Addresses.isLoopback(host);
     }
 
     /** Parses an HTTP or HTTPS URL. The error message omits the URL, which may contain a secret. */

@@ -1,10 +1,17 @@
 package dev.vedette.console;
 
+import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.tls.Encryption;
+import dev.vedette.wire.tls.TlsException;
+import dev.vedette.wire.tls.TlsSettings;
+import dev.vedette.wire.tls.VertxCertificates;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,5 +60,26 @@ public record ConsoleTls(@Nullable Identity page, @Nullable Nodes nodes) {
             client.setTrustOptions(new PemTrustOptions().addCertPath(nodes.authority.toString()));
         }
         return nodes.identity == null ? client : client.setKeyCertOptions(nodes.identity.options());
+    }
+
+    /** Reads the files. The passwords of encrypted keys come from the environment, where {@code ps} does not show them. */
+    ConsoleCertificates read(Map<String, String> environment) throws TlsException {
+        VertxCertificates https = page == null
+                ? null
+                : VertxCertificates.read("https", identity(page, environment.get("VEDETTE_HTTPS_KEY_PASS")), null);
+        if (nodes == null) {
+            return new ConsoleCertificates(https, null);
+        }
+        Identity client = nodes.identity();
+        return new ConsoleCertificates(
+                https,
+                Encryption.ofClient(
+                        nodes.authority(),
+                        client == null ? null : identity(client, environment.get("VEDETTE_KEY_PASS"))));
+    }
+
+    private static TlsSettings.Identity identity(Identity files, @Nullable String password) {
+        return new TlsSettings.Identity(
+                files.certificate(), files.key(), password == null ? null : ByteText.encode(password));
     }
 }

@@ -10,6 +10,7 @@ import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodePoller;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SentinelPoller;
+import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.show.ConsoleServer;
 import dev.vedette.console.show.Shell;
 import dev.vedette.wire.bus.MasterSwitched;
@@ -78,7 +79,7 @@ public final class ConsoleVerticle extends VerticleBase {
     public Future<?> start() {
         ConsoleCertificates certificates;
         try {
-            certificates = ConsoleCertificates.read(tls, System.getenv());
+            certificates = tls.read(System.getenv());
         } catch (TlsException e) {
             return Future.failedFuture(e);
         }

@@ -1,5 +1,7 @@
 package dev.vedette.console;
 
+import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.console.settings.NodeLogins;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Words;
 import java.io.IOException;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
  * @param sentinels the default for sentinels
  * @param nodes overrides for individual nodes, by {@code host:port}
  */
-public record Logins(Login servers, Login sentinels, Map<String, Login> nodes) {
+public record Logins(Login servers, Login sentinels, Map<String, Login> nodes) implements NodeLogins {
 
     /** No credentials for any node. */
     public static final Logins NONE = new Logins(Login.NONE, Login.NONE, Map.of());
@@ -32,7 +34,7 @@ public record Logins(Login servers, Login sentinels, Map<String, Login> nodes) {
      * @param user empty for the default user
      * @param password empty to skip authentication
      */
-    public record Login(String user, String password) {
+    public record Login(String user, String password) implements NodeLogin {
         static final Login NONE = new Login("", "");
 
         /** Omits the password, so that the options can be logged. */
@@ -89,6 +91,7 @@ public record Logins(Login servers, Login sentinels, Map<String, Login> nodes) {
     }
 
     /** Returns the credentials to try, in order, for a node that may be a server or a sentinel. */
+    @Override
     public List<Login> at(String address) {
         Login own = nodes.get(address);
         return own != null

@@ -12,6 +12,7 @@ import dev.vedette.console.keys.Values;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.operate.Operations;
+import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.traffic.Traffic;
 import io.vertx.core.Vertx;
 

@@ -1,10 +1,10 @@
 package dev.vedette.console.access;
 
-import dev.vedette.console.AccessOptions;
-import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.outbound.HttpClients;
+import dev.vedette.console.settings.OpenIdSettings;
+import dev.vedette.console.settings.Settings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -23,13 +23,13 @@ public final class Access {
     private static final long RELOAD_MILLIS = 1000;
 
     private final Vertx vertx;
-    private final ConsoleOptions options;
+    private final Settings options;
     private final LongSupplier clock;
     private final System.Logger log;
     private final AuditFile audit;
     private String usersProblem = "";
 
-    public Access(Vertx vertx, ConsoleOptions options, LongSupplier clock, System.Logger log) {
+    public Access(Vertx vertx, Settings options, LongSupplier clock, System.Logger log) {
         this.vertx = vertx;
         this.options = options;
         this.clock = clock;
@@ -64,7 +64,7 @@ public final class Access {
             new UserRoutes(vertx, users, passwords, logins, audit).mount(own);
             reloadSoon(users);
         }
-        AccessOptions.OpenId openId = options.access().openId();
+        OpenIdSettings openId = options.access().openId();
         if (openId == null) {
             return Future.succeededFuture(api);
         }

@@ -1,6 +1,5 @@
 package dev.vedette.console.access;
 
-import dev.vedette.console.api.PublicAddress;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.ext.web.RoutingContext;

@@ -1,12 +1,12 @@
 package dev.vedette.console.access;
 
-import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.api.Api;
 import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.api.UserId;
+import dev.vedette.console.settings.Settings;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -37,14 +37,14 @@ final class LoginRoutes {
     private static final String ADMITTED = LoginRoutes.class.getName();
     private static final int BODY_BYTES_MAX = 4096;
 
-    private final ConsoleOptions options;
+    private final Settings options;
     private final Users users;
     private final PasswordCheck passwords;
     private final Sessions sessions;
     private final AuditLog audit;
     private final Optional<Caller> anonymous;
 
-    LoginRoutes(ConsoleOptions options, Users users, PasswordCheck passwords, Sessions sessions, AuditLog audit) {
+    LoginRoutes(Settings options, Users users, PasswordCheck passwords, Sessions sessions, AuditLog audit) {
         this.options = options;
         this.users = users;
         this.passwords = passwords;

@@ -23,7 +23,7 @@ import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
-import dev.vedette.console.AccessOptions;
+import dev.vedette.console.settings.OpenIdSettings;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.util.Map;
@@ -50,12 +50,12 @@ final class OpenIdProvider {
     }
 
     private final ProviderHttp http;
-    private final AccessOptions.OpenId options;
+    private final OpenIdSettings options;
     private final LongSupplier clock;
     private @Nullable Future<ProviderMetadata> discovered;
     private long discoveredAtMillis;
 
-    OpenIdProvider(ProviderHttp http, AccessOptions.OpenId options, LongSupplier clock) {
+    OpenIdProvider(ProviderHttp http, OpenIdSettings options, LongSupplier clock) {
         this.http = http;
         this.options = options;
         this.clock = clock;

@@ -2,7 +2,7 @@ package dev.vedette.console.access;
 
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
-import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.settings.Addresses;
 import java.net.URI;
 import java.util.List;
 import net.minidev.json.JSONObject;
@@ -59,7 +59,7 @@ record ProviderMetadata(
         URI url = JSONObjectUtils.getURI(json, field);
         if (url.getHost() != null
                 && ("https".equals(url.getScheme())
-                        || ("http".equals(url.getScheme()) && ConsoleOptions.isLoopback(url.getHost())))) {
+                        || ("http".equals(url.getScheme()) && Addresses.isLoopback(url.getHost())))) {
             return url;
         }
         throw new SsoException(field + " must use https unless it is on loopback, but is " + url);

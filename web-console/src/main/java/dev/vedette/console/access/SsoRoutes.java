@@ -1,11 +1,10 @@
 package dev.vedette.console.access;
 
-import dev.vedette.console.AccessOptions;
-import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Caller;
-import dev.vedette.console.api.PublicAddress;
 import dev.vedette.console.api.UserId;
+import dev.vedette.console.settings.OpenIdSettings;
+import dev.vedette.console.settings.Settings;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -17,8 +16,8 @@ import java.util.Optional;
  */
 record SsoRoutes(
         OpenIdProvider provider,
-        AccessOptions.OpenId openId,
-        ConsoleOptions options,
+        OpenIdSettings openId,
+        Settings options,
         LoginRoutes logins,
         AuditLog audit,
         System.Logger log) {

@@ -21,7 +21,7 @@ import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenClaimsVerifier;
-import dev.vedette.console.AccessOptions;
+import dev.vedette.console.settings.OpenIdSettings;
 import io.vertx.core.buffer.Buffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -36,7 +36,7 @@ import java.util.List;
  *
  * @param keys the keys that the provider publishes at the time of this login
  */
-record TokenVerifier(ProviderMetadata provider, JWKSet keys, AccessOptions.OpenId client) {
+record TokenVerifier(ProviderMetadata provider, JWKSet keys, OpenIdSettings client) {
 
     private static final int CLOCK_SKEW_SECONDS = 60;
     private static final String ED25519_X509_PREFIX = "302a300506032b6570032100";

@@ -1,8 +1,8 @@
 package dev.vedette.console.access;
 
-import dev.vedette.console.AccessOptions;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.api.UserId;
+import dev.vedette.console.settings.OpenIdSettings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ record UserClaims(Map<String, Object> idToken, Map<String, Object> userInfo, Str
     }
 
     /** Returns the highest role that a value of the role claim grants. */
-    Optional<Role> role(AccessOptions.OpenId options) {
+    Optional<Role> role(OpenIdSettings options) {
         List<String> values = trustedValues(options.roleClaim());
         return options.roles().entrySet().stream()
                 .filter(grant -> grant.getKey().equals("*") || values.contains(grant.getKey()))
@@ -39,7 +39,7 @@ record UserClaims(Map<String, Object> idToken, Map<String, Object> userInfo, Str
     }
 
     /** Explains, for the log, why {@link #role} is empty. */
-    String whyNoRole(AccessOptions.OpenId options) {
+    String whyNoRole(OpenIdSettings options) {
         String claim = options.roleClaim();
         List<String> values = trustedValues(claim);
         if (!values.isEmpty()) {

@@ -1,8 +1,5 @@
 package dev.vedette.console.client;
 
-import dev.vedette.console.ConsoleCertificates;
-import dev.vedette.console.ConsoleOptions;
-import dev.vedette.console.Logins;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.observe.ClusterView;
@@ -10,6 +7,10 @@ import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeLink;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.console.settings.NodeLogins;
+import dev.vedette.console.settings.Settings;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
@@ -18,6 +19,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -38,16 +40,12 @@ public final class Nodes {
 
     private final NetClient client;
     private final @Nullable Encryption encryption;
-    private final ConsoleOptions options;
+    private final Settings options;
     private final Supplier<ClusterView> cluster;
     private final NodeCalls calls;
 
     public Nodes(
-            Vertx vertx,
-            ConsoleOptions options,
-            ConsoleCertificates tls,
-            Supplier<ClusterView> cluster,
-            NodeCalls calls) {
+            Vertx vertx, Settings options, ConsoleCertificates tls, Supplier<ClusterView> cluster, NodeCalls calls) {
         this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
         this.encryption = tls.nodes();
         this.options = options;
@@ -118,9 +116,10 @@ public final class Nodes {
     }
 
     private Future<NodeSession> open(NodeView node) {
-        Logins logins = options.logins();
-        Logins.Login login = logins.nodes()
-                .getOrDefault(node.address(), node.role().equals("sentinel") ? logins.sentinels() : logins.servers());
+        NodeLogins logins = options.logins();
+        NodeLogin login = Objects.requireNonNullElse(
+                logins.nodes().get(node.address()),
+                node.role().equals("sentinel") ? logins.sentinels() : logins.servers());
         return switch (node.via()) {
             case POLL -> connect(node.id(), node.address(), login);
             case BUS ->
@@ -136,7 +135,7 @@ public final class Nodes {
         };
     }
 
-    private Future<NodeSession> connect(String id, String address, Logins.Login login) {
+    private Future<NodeSession> connect(String id, String address, NodeLogin login) {
         Future<NodeLink> opening = NodeLink.open(client, encryption, address, login);
         return inTime(opening)
                 .map(link -> {
@@ -157,7 +156,7 @@ public final class Nodes {
                 .map(session);
     }
 
-    private Future<List<Reply>> overBus(NodeView node, Logins.Login login, List<List<String>> commands) {
+    private Future<List<Reply>> overBus(NodeView node, NodeLogin login, List<List<String>> commands) {
         List<Reply> replies = new ArrayList<>();
         Future<?> sent = Future.succeededFuture();
         for (int from = 0; from < commands.size(); from += BUS_REQUESTS_AT_ONCE) {

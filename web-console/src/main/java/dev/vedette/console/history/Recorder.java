@@ -1,11 +1,11 @@
 package dev.vedette.console.history;
 
-import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.disk.Journal;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.outbound.HttpClients;
+import dev.vedette.console.settings.Settings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -47,7 +47,7 @@ public final class Recorder {
     private final Future<HttpClient> webhookClient;
     private final List<Webhook> webhooks;
 
-    public Recorder(Vertx vertx, ConsoleOptions options, long nowMillis, System.Logger log) {
+    public Recorder(Vertx vertx, Settings options, long nowMillis, System.Logger log) {
         this.vertx = vertx;
         this.alerts = new Alerts(nowMillis);
         this.webhookClient = options.webhooks().isEmpty()

@@ -1,7 +1,7 @@
 package dev.vedette.console.observe;
 
 import dev.vedette.bus.cluster.ClusterBus;
-import dev.vedette.console.Logins;
+import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
@@ -26,7 +26,7 @@ public final class NodeCalls {
     }
 
     /** Runs a command. An error reply is returned and does not fail the future. */
-    public Future<Reply> run(NodeView node, List<String> arguments, Logins.Login login) {
+    public Future<Reply> run(NodeView node, List<String> arguments, NodeLogin login) {
         if (node.via() == NodeView.Via.POLL) {
             return poller.run(node.address(), arguments, login);
         }

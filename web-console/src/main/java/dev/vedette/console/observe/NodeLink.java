@@ -1,7 +1,7 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.console.ConsoleOptions;
-import dev.vedette.console.Logins;
+import dev.vedette.console.settings.Addresses;
+import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.net.HostNames;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -62,10 +62,10 @@ public final class NodeLink {
 
     /** Connects, and authenticates if the login has a password. Also succeeds if the node requires no password. */
     public static Future<NodeLink> open(
-            NetClient client, @Nullable Encryption encryption, String address, Logins.Login login) {
+            NetClient client, @Nullable Encryption encryption, String address, NodeLogin login) {
         return Future.succeededFuture(address) // A malformed address fails the future instead of throwing.
-                .compose(to -> HostNames.connect(client, ConsoleOptions.hostOf(to), ConsoleOptions.portOf(to)))
-                .compose(opened -> Encryption.secure(encryption, opened, ConsoleOptions.hostOf(address)))
+                .compose(to -> HostNames.connect(client, Addresses.hostOf(to), Addresses.portOf(to)))
+                .compose(opened -> Encryption.secure(encryption, opened, Addresses.hostOf(address)))
                 .map(NodeLink::on)
                 .compose(link -> {
                     if (login.password().isEmpty()) {

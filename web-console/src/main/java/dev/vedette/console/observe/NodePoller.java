@@ -1,8 +1,8 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.console.ConsoleCertificates;
-import dev.vedette.console.ConsoleOptions;
-import dev.vedette.console.Logins;
+import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.settings.NodeLogin;
+import dev.vedette.console.settings.Settings;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import dev.vedette.wire.resp.Reply;
@@ -161,7 +161,7 @@ public final class NodePoller {
     }
 
     private final Vertx vertx;
-    private final ConsoleOptions options;
+    private final Settings options;
     private final NetClient client;
     private final @Nullable Encryption encryption;
     private final Consumer<NodeStatus> onStatus;
@@ -187,7 +187,7 @@ public final class NodePoller {
      */
     public NodePoller(
             Vertx vertx,
-            ConsoleOptions options,
+            Settings options,
             ConsoleCertificates tls,
             Consumer<NodeStatus> onStatus,
             Consumer<SentinelEvent> onEvent,
@@ -240,15 +240,15 @@ public final class NodePoller {
      *
      * @param login the credentials; with an empty password, the console's own are used
      */
-    public Future<Reply> run(String address, List<String> arguments, Logins.Login login) {
+    public Future<Reply> run(String address, List<String> arguments, NodeLogin login) {
         return NodeLink.open(client, encryption, address, login.password().isEmpty() ? login(address) : login)
                 .compose(link -> link.call(arguments)
                         .timeout(options.commandTimeoutMillis(), TimeUnit.MILLISECONDS)
                         .onComplete(done -> link.close()));
     }
 
-    private Logins.Login login(String address) {
-        List<Logins.Login> logins = options.logins().at(address);
+    private NodeLogin login(String address) {
+        List<? extends NodeLogin> logins = options.logins().at(address);
         return logins.get(loginNumbers.getOrDefault(address, 0) % logins.size());
     }
 

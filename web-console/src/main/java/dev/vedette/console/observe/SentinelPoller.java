@@ -1,6 +1,6 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.console.Logins;
+import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -49,7 +49,7 @@ public final class SentinelPoller {
     public record Entry(String id, boolean alive) {}
 
     private final NodeCalls calls;
-    private final Logins.Login login;
+    private final NodeLogin login;
     private final Consumer<MemberList> onMemberList;
     private final Map<String, Integer> turns = new HashMap<>();
     private final Set<String> asking = new HashSet<>();
@@ -60,7 +60,7 @@ public final class SentinelPoller {
      * @param login the console's credentials for sentinels
      * @param onMemberList receives each result
      */
-    public SentinelPoller(NodeCalls calls, Logins.Login login, Consumer<MemberList> onMemberList) {
+    public SentinelPoller(NodeCalls calls, NodeLogin login, Consumer<MemberList> onMemberList) {
         this.calls = calls;
         this.login = login;
         this.onMemberList = onMemberList;

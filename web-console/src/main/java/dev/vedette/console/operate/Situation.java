@@ -1,6 +1,6 @@
 package dev.vedette.console.operate;
 
-import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.settings.Addresses;
 import dev.vedette.info.InfoFields;
 import java.util.List;
 import java.util.Map;
@@ -57,11 +57,11 @@ record Situation(
         }
 
         String host() {
-            return ConsoleOptions.hostOf(id);
+            return Addresses.hostOf(id);
         }
 
         String port() {
-            return Integer.toString(ConsoleOptions.portOf(id));
+            return Integer.toString(Addresses.portOf(id));
         }
 
         String setting(String name) {

@@ -1,7 +1,5 @@
 package dev.vedette.console.show;
 
-import dev.vedette.console.ConsoleCertificates;
-import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.access.Access;
 import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Caller;
@@ -9,6 +7,9 @@ import dev.vedette.console.api.Role;
 import dev.vedette.console.metrics.ConsoleMonitoring;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.settings.Addresses;
+import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.settings.Settings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -46,7 +47,7 @@ public final class ConsoleServer {
     private final OriginCheck originCheck;
     private final System.Logger log;
     private final Vertx vertx;
-    private final ConsoleOptions options;
+    private final Settings options;
     private final Shell shell;
     private final ConsoleCertificates tls;
 
@@ -57,7 +58,7 @@ public final class ConsoleServer {
      */
     public ConsoleServer(
             Vertx vertx,
-            ConsoleOptions options,
+            Settings options,
             ConsoleCertificates tls,
             ClusterState cluster,
             Shell shell,
@@ -189,7 +190,7 @@ public final class ConsoleServer {
      * public /metrics.
      */
     private void summaryForOwnHost(RoutingContext context) {
-        boolean ownHost = Access.address(context).equals(options.host()) && !ConsoleOptions.isLoopback(options.host());
+        boolean ownHost = Access.address(context).equals(options.host()) && !Addresses.isLoopback(options.host());
         boolean proxied = Stream.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")
                 .anyMatch(context.request().headers()::contains);
         if (Caller.of(context) == null && ownHost && !proxied) {

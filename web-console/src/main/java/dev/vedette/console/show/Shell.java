@@ -1,12 +1,12 @@
 package dev.vedette.console.show;
 
-import dev.vedette.console.Logins;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Words;
 import io.vertx.core.Future;
@@ -22,6 +22,9 @@ public final class Shell {
 
     /** Longer output is truncated to this many characters, followed by a notice. */
     static final int TEXT_LENGTH_MAX = 512 << 10;
+
+    /** The credentials that the user entered for this command. */
+    private record TypedLogin(String user, String password) implements NodeLogin {}
 
     private final NodeCalls calls;
     private final System.Logger log;
@@ -71,8 +74,8 @@ public final class Shell {
                 System.Logger.Level.INFO,
                 "Console shell: running " + arguments.get(0).toUpperCase(Locale.ROOT) + " on " + id);
         AtomicLong startedNanos = new AtomicLong();
-        Logins.Login login =
-                new Logins.Login(ByteText.encode(request.text("user")), ByteText.encode(request.text("password")));
+        NodeLogin login =
+                new TypedLogin(ByteText.encode(request.text("user")), ByteText.encode(request.text("password")));
         return request.audited(id, arguments, () -> {
                     startedNanos.set(System.nanoTime());
                     return calls.run(node.get(), arguments, login);

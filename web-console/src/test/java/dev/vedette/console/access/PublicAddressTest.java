@@ -1,4 +1,4 @@
-package dev.vedette.console.api;
+package dev.vedette.console.access;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
