@@ -1,7 +1,15 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.info.InfoFields;
+import java.util.Comparator;
+
 /** Builds node IDs of the form {@code host:port}. All names of the loopback address become 127.0.0.1. */
 final class NodeId {
+
+    static final Comparator<String> BY_HOST_AND_PORT = Comparator.comparing(
+                    (String id) -> id.substring(0, Math.max(0, id.lastIndexOf(':'))))
+            .thenComparingLong(id -> InfoFields.whole(id.substring(id.lastIndexOf(':') + 1), 0))
+            .thenComparing(Comparator.naturalOrder());
 
     private NodeId() {}
 

@@ -1,0 +1,117 @@
+package dev.vedette.console.observe;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.wire.bus.SentinelEvent;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps recent events: those that sentinels publish, and those that the console derives from node reports. */
+final class EventLog {
+
+    /** Maximum number of recent events, not counting those stored with failovers. */
+    private static final int EVENTS_MAX = 300;
+
+    private final Map<String, String> sentinelIds = new HashMap<>();
+    private final Map<String, String> votes = new HashMap<>();
+    private final Deque<SeenEvent> events = new ArrayDeque<>();
+    private long eventCount;
+    private final FailoverLog failoverLog;
+
+    /** Creates a log that also passes every event to {@code failoverLog}. */
+    EventLog(FailoverLog failoverLog) {
+        this.failoverLog = failoverLog;
+    }
+
+    List<SeenEvent> recent() {
+        return List.copyOf(events);
+    }
+
+    /** Records a sentinel event. */
+    void recordEvent(SentinelEvent event, long nowMillis) {
+        String source = NodeId.of(event.sentinel());
+        if (sentinelIds.size() < ClusterState.NODES_MAX) {
+            sentinelIds.put(event.sentinelId(), source);
+        }
+        if (event.type().equals("+vote-for-leader") && votes.size() < ClusterState.NODES_MAX) {
+            votes.put(source, event.text().strip());
+        }
+        SeenEvent seen = new SeenEvent(
+                eventCount++,
+                nowMillis,
+                event.timeMillis(),
+                source,
+                event.level(),
+                event.type(),
+                event.text(),
+                EventMeaning.of(event.type(), event.text()));
+        keep(seen);
+        failoverLog.recordSentinelEvent(seen);
+    }
+
+    /** Describes a sentinel's latest vote, or returns an empty string. */
+    String vote(String sentinel) {
+        String[] words = votes.getOrDefault(sentinel, "").split(" ");
+        if (words.length < 2) {
+            return "";
+        }
+        return sentinelIds.getOrDefault(words[0], words[0].substring(0, Math.min(8, words[0].length()))) + " (epoch "
+                + words[1] + ")";
+    }
+
+    /** Records the differences between two reports of a node. {@code master} is empty unless it is a replica. */
+    void noteChanges(
+            TrackedNode node, String master, InfoFields before, boolean wasReplica, boolean wasSilent, long nowMillis) {
+        InfoFields after = node.info;
+        boolean restarted =
+                !before.text("run_id").isEmpty() && !before.text("run_id").equals(after.text("run_id"));
+        if (restarted) {
+            recordConsoleEvent(nowMillis, "restarted", node.label() + " was restarted.");
+        } else if (wasSilent) {
+            recordConsoleEvent(nowMillis, "back", node.label() + " is back.");
+        }
+        if (node.isSentinel() || before.text("role").isEmpty()) {
+            return;
+        }
+        boolean isReplica = node.isReplica();
+        if (wasReplica && !isReplica) {
+            recordConsoleEvent(nowMillis, "role", node.id + " is a master now (was a replica).");
+        } else if (!wasReplica && isReplica) {
+            recordConsoleEvent(nowMillis, "role", node.id + " is a replica of " + master + " now (was a master).");
+        } else if (isReplica
+                && !(before.text("master_host") + ":" + before.text("master_port"))
+                        .equals(after.text("master_host") + ":" + after.text("master_port"))) {
+            recordConsoleEvent(nowMillis, "role", node.id + " follows " + master + " now.");
+        }
+        if (isReplica) {
+            String linkBefore = wasReplica ? before.text("master_link_status") : "down";
+            String link = after.text("master_link_status");
+            if (!link.equals(linkBefore)) {
+                recordConsoleEvent(
+                        nowMillis,
+                        link.equals("up") ? "link-up" : "link-down",
+                        link.equals("up")
+                                ? node.id + " is in touch with its master " + master + "."
+                                : node.id + " has lost its master " + master + ".");
+            }
+            if (after.number("master_sync_in_progress", 0) == 1 && before.number("master_sync_in_progress", 0) == 0) {
+                recordConsoleEvent(nowMillis, "sync", node.id + " takes a full copy of its master's data.");
+            }
+        }
+    }
+
+    void recordConsoleEvent(long nowMillis, String type, String meaning) {
+        SeenEvent seen = new SeenEvent(eventCount++, nowMillis, nowMillis, SeenEvent.CONSOLE, "*", type, "", meaning);
+        keep(seen);
+        failoverLog.recordConsoleEvent(seen);
+    }
+
+    private void keep(SeenEvent event) {
+        events.addLast(event);
+        while (events.size() > EVENTS_MAX) {
+            events.removeFirst();
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.vedette.console.observe;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Distinguishes failed nodes from a console that is itself isolated by a network partition. */
+final class Reachability {
+
+    private final long silentAfterMillis;
+    private final long startedMillis;
+    private final Predicate<String> isOwnHost;
+    /** Time of the latest contact with a node on another host. */
+    private long elsewhereMillis;
+
+    /** Time at which contact with other hosts resumed after a gap. */
+    private long contactMillis;
+
+    Reachability(long silentAfterMillis, long startedMillis, Predicate<String> isOwnHost) {
+        this.silentAfterMillis = silentAfterMillis;
+        this.startedMillis = startedMillis;
+        this.isOwnHost = isOwnHost;
+    }
+
+    void recordContact(String id, long nowMillis) {
+        if (!isOwnHost.test(NodeId.host(id))) {
+            if (nowMillis - elsewhereMillis > silentAfterMillis) {
+                contactMillis = nowMillis;
+            }
+            elsewhereMillis = nowMillis;
+        }
+    }
+
+    ClusterView.Reach reach(List<TrackedNode> nodes, long nowMillis) {
+        List<TrackedNode> elsewhere = nodes.stream()
+                .filter(node -> !isOwnHost.test(NodeId.host(node.id)))
+                .toList();
+        long hosts =
+                elsewhere.stream().map(node -> NodeId.host(node.id)).distinct().count();
+        // With only one remote host, its failure looks the same as our own isolation. Assume that it failed if there
+        // are local nodes.
+        boolean telling = hosts > 1 || hosts == 1 && elsewhere.size() == nodes.size();
+        List<TrackedNode> asked = telling ? elsewhere : nodes;
+        if (!asked.isEmpty()
+                && asked.stream().allMatch(node -> node.seenMillis == 0 && !NodeView.isRefusal(node.problem))) {
+            return ClusterView.Reach.NEVER_CONNECTED;
+        }
+        if (telling
+                && nowMillis - elsewhereMillis > ClusterState.ASK_AFTER_MILLIS
+                && elsewhere.stream().allMatch(node -> node.silent)) {
+            return ClusterView.Reach.PARTITIONED;
+        }
+        if (telling && nowMillis - elsewhereMillis > ClusterState.ASK_AFTER_MILLIS) {
+            return ClusterView.Reach.PROBING;
+        }
+        return nowMillis - Math.max(startedMillis, contactMillis) < ClusterState.SETTLE_MILLIS
+                ? ClusterView.Reach.SETTLING
+                : ClusterView.Reach.CONNECTED;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.vedette.console.observe;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.wire.bus.NodeStatus;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The latest report of one server or sentinel, and the state derived from earlier reports. */
+final class TrackedNode {
+
+    /** How long after its last rejected write a node is still shown as rejecting writes. */
+    static final long REFUSING_MILLIS = 20_000;
+
+    /** Error codes with which a master temporarily rejects writes. */
+    private static final List<String> REFUSALS = List.of("MISCONF", "OOM", "NOREPLICAS");
+
+    final String id;
+    String address;
+    String kind;
+    NodeView.Via via;
+    long seenMillis;
+    /** Time of the latest report on the event bus; 0 if the node has never reported there. */
+    long busMillis;
+
+    /** Time of the latest failed poll. */
+    long failedMillis;
+
+    boolean expected;
+    boolean silent;
+    String problem = "";
+    private String refusal = "";
+    long refusedMillis;
+    long pausedUntilMillis;
+    private final Map<String, NodeView.SentinelView> sentinelViews = new HashMap<>();
+    InfoFields info = InfoFields.EMPTY;
+    final History history = new History();
+
+    TrackedNode(String id, String address, String kind, NodeView.Via via) {
+        this.id = id;
+        this.address = address;
+        this.kind = kind;
+        this.via = via;
+    }
+
+    /** Returns the time of the latest report, or of the latest failed poll if the node has never reported. */
+    long lastSignMillis() {
+        return seenMillis > 0 ? seenMillis : failedMillis;
+    }
+
+    String refusing(long nowMillis) {
+        if (nowMillis < pausedUntilMillis) {
+            return NodeView.PAUSED;
+        }
+        return nowMillis - refusedMillis <= REFUSING_MILLIS ? refusal : "";
+    }
+
+    boolean isSentinel() {
+        return kind.equals(NodeStatus.SENTINEL);
+    }
+
+    boolean isReplica() {
+        return !isSentinel() && info.text("role").equals("slave");
+    }
+
+    long offset() {
+        return Math.max(0, info.number(isReplica() ? "slave_repl_offset" : "master_repl_offset", 0));
+    }
+
+    boolean isOnBus(long nowMillis) {
+        return busMillis > 0 && nowMillis - busMillis <= ClusterState.ASK_AFTER_MILLIS;
+    }
+
+    String label() {
+        String role = isSentinel() ? "Sentinel" : isReplica() ? "Replica" : "Master";
+        return role + " " + id;
+    }
+
+    List<NodeView.SentinelView> sentinelViews() {
+        return sentinelViews.values().stream()
+                .sorted(Comparator.comparing(NodeView.SentinelView::master))
+                .toList();
+    }
+
+    /**
+     * Parses the sentinel's view of each master from its INFO. Keeps {@code sinceMillis} while the master's address is
+     * unchanged.
+     */
+    void updateSentinelViews(long nowMillis) {
+        Map<String, NodeView.SentinelView> before = Map.copyOf(sentinelViews);
+        sentinelViews.clear();
+        for (int i = 0; i < 100; i++) {
+            String line = info.text("master" + i);
+            if (line.isEmpty()) {
+                break;
+            }
+            Map<String, String> parts = InfoFields.parts(line);
+            String name = parts.getOrDefault("name", "");
+            String address = NodeId.of(parts.getOrDefault("address", ""));
+            NodeView.SentinelView earlier = before.get(name);
+            sentinelViews.put(
+                    name,
+                    new NodeView.SentinelView(
+                            name,
+                            address,
+                            parts.getOrDefault("status", ""),
+                            InfoFields.whole(parts.getOrDefault("slaves", ""), 0),
+                            InfoFields.whole(parts.getOrDefault("sentinels", ""), 0),
+                            earlier != null && earlier.address().equals(address) ? earlier.sinceMillis() : nowMillis));
+        }
+    }
+
+    /** Detects rejected writes from error counters that have increased since the previous report. */
+    void noteRefusals(InfoFields before, long nowMillis) {
+        if (before.sections().isEmpty() || !before.text("run_id").equals(info.text("run_id"))) {
+            return;
+        }
+        for (String error : REFUSALS) {
+            if (refusals(info, error) > refusals(before, error)) {
+                refusal = error;
+                refusedMillis = nowMillis;
+            }
+        }
+    }
+
+    private static long refusals(InfoFields info, String error) {
+        return InfoFields.whole(
+                InfoFields.parts(info.text("errorstat_" + error)).getOrDefault("count", ""), 0);
+    }
+}
