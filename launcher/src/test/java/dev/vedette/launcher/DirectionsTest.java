@@ -30,7 +30,7 @@ class DirectionsTest {
     private static final String REPLICATION = "dev.vedette.replication..";
     private static final String SENTINEL = "dev.vedette.sentinel..";
     private static final String CONSOLE = "dev.vedette.console..";
-    private static final String LIBRARIES = "dev.vedette.[wire|file|syntax|net|bus|metrics|config|commands|acl]..";
+    private static final String LIBRARIES = "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl]..";
     private static final String LAUNCHER = "dev.vedette.launcher..";
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
 
@@ -173,6 +173,20 @@ class DirectionsTest {
             .resideInAPackage("dev.vedette.console.show..");
 
     // ------------------------------------------------------------------ everywhere
+
+    /** Every package is a slice of its own, including the root package of each module. */
+    @ArchTest
+    static final ArchRule packagesAreFreeOfCycles =
+            slices().matching("dev.vedette.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule nodesDoNotUseTheConsole = noClasses()
+            .that()
+            .resideInAnyPackage("dev.vedette.launcher.node..", "dev.vedette.launcher.cluster..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(CONSOLE)
+            .because("servers and sentinels run without the console");
 
     @ArchTest
     static final ArchRule nothingIsNamedForEverything =
