@@ -6,6 +6,9 @@ public final class RedisVersion {
     /** The Redis version that INFO and HELLO report by default. */
     public static final String TEXT = "7.4.1";
 
+    /** {@link #TEXT} in the form that {@link #number} returns. */
+    public static final int NUMBER = number(TEXT);
+
     /** The Valkey version whose scripting API is implemented. */
     public static final String VALKEY = "9.1.0";
 
