@@ -71,11 +71,6 @@ public final class Roster<K, V> implements Iterable<V> {
         return new Roster<>(key, copy);
     }
 
-    /** Returns an empty roster with the same key function. */
-    public Roster<K, V> cleared() {
-        return new Roster<>(key, new Object[0]);
-    }
-
     private int indexOf(K wanted) {
         for (int i = 0; i < values.length; i++) {
             if (key.apply(at(i)).equals(wanted)) {

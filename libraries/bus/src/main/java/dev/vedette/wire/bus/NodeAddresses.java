@@ -1,8 +1,5 @@
 package dev.vedette.wire.bus;
 
-import dev.vedette.bus.local.ToReplication;
-import dev.vedette.bus.local.ToStore;
-
 /**
  * The event-bus addresses of one node's verticles.
  *
@@ -10,12 +7,12 @@ import dev.vedette.bus.local.ToStore;
  */
 public record NodeAddresses(String node) {
 
-    /** Returns the local address at which the store verticle receives {@link ToStore} records. */
+    /** Returns the local address at which the store verticle receives {@code ToStore} records. */
     public String store() {
         return "vedette.node." + node + ".store";
     }
 
-    /** Returns the local address at which the replication verticle receives {@link ToReplication} records. */
+    /** Returns the local address at which the replication verticle receives {@code ToReplication} records. */
     public String replication() {
         return "vedette.node." + node + ".replication";
     }

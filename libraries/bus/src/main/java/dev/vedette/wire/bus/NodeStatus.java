@@ -1,6 +1,5 @@
 package dev.vedette.wire.bus;
 
-import dev.vedette.bus.cluster.ClusterBus;
 import io.vertx.core.json.JsonObject;
 
 /**
@@ -17,7 +16,7 @@ public record NodeStatus(String node, String kind, long timeMillis, String info)
     /** The address on which every node publishes its status. */
     public static final String ADDRESS = "vedette.status";
 
-    /** The address on which {@link ClusterBus#askStatus} requests an immediate status from all nodes. */
+    /** The address on which {@code ClusterBus.askStatus} requests an immediate status from all nodes. */
     public static final String ASK_ADDRESS = "vedette.status.ask";
 
     /**
