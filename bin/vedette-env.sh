@@ -59,7 +59,7 @@ vedette_find_java() {
   return 1
 }
 
-# Builds a checkout: what newcomers need of it, without checks, tests and archive. Progress goes to standard error, all
+# Builds a checkout: what newcomers need of it, without checks, tests, AOT caches and archive. Progress goes to standard error, all
 # that Maven says to target/first-build.log.
 vedette_build() {
   if [ ! -f "$vedette_home/pom.xml" ]; then
@@ -70,12 +70,23 @@ vedette_build() {
     echo "Vedette is not built yet and building it needs Maven (mvn), which is not installed." >&2
     return 1
   fi
-  echo "Vedette is not built yet; building it (a minute or two, once; the first time Maven also downloads)." >&2
+  echo "Vedette is not built yet; building it (once, in about half a minute, plus Maven's downloads)." >&2
   mkdir -p "$vedette_home/target" || return 1
+  # Concurrent first starts build only once.
+  if command -v flock > /dev/null; then
+    exec 9> "$vedette_home/target/first-build.lock"
+    flock 9
+    [ ! -f "$vedette_lib/launcher.jar" ] || return 0
+  fi
+  # Maven compiles in its own JVM if that is a JDK 25, which is much faster than one javac per module.
+  [ ! -x "${vedette_java}c" ] || export JAVA_HOME="${vedette_java%/bin/java}"
+  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}"
+  # This directory enables vedette_make_cache.
+  mkdir -p "$vedette_lib/aot"
   vedette_log=$vedette_home/target/first-build.log
   vedette_live=0
   [ -t 2 ] && vedette_live=1
-  (cd "$vedette_home" && mvn -B -P '!strict,!format,!archive' -pl '!bench' -DskipTests package 2>&1) \
+  (cd "$vedette_home" && mvn -B -T 1C -P '!strict,!format,!distribution,!archive' -pl launcher -am -Dmaven.test.skip package 2>&1) \
     | awk -v log_file="$vedette_log" -v live="$vedette_live" '
       function show(text) { printf "%s  %s\n", live ? "\r\033[K" : "", text > "/dev/stderr" }
       { print > log_file }
@@ -85,24 +96,27 @@ vedette_build() {
         if (live) printf "\r\033[K  %d files downloaded", files > "/dev/stderr"
         else if (files % 100 == 0) show(files " files downloaded")
       }
-      /AOT cache [a-z-]*:/ { sub(/^.*AOT cache/, "AOT cache"); show($0) }
       /^\[ERROR\]/ && errors++ < 20 { show($0) }
       /BUILD SUCCESS/ { built = 1 }
       END { if (!built) show("The build failed; see " log_file); exit !built }'
 }
 
-# Has the start-up cache of a kind of process made in the background, for the next start. Only where an archive was
-# unpacked: a build and a package make theirs, and one that failed is not tried again.
+# True if missing AOT caches are built on demand: in an unpacked archive, and in a checkout that has a cache directory.
+vedette_caches_on_demand() {
+  [ -d "$vedette_lib/aot" ] || { [ "$vedette_lib" = "$vedette_home/lib" ] && mkdir "$vedette_lib/aot" 2> /dev/null; } || return 1
+  [ -w "$vedette_lib/aot" ]
+}
+
+# Builds the AOT cache of one kind of process in the background, for the next start. A failed build is not repeated.
 vedette_make_cache() {
-  [ "$vedette_lib" = "$vedette_home/lib" ] && [ ! -e "$vedette_lib/aot/$1.failed" ] || return 0
-  { [ -d "$vedette_lib/aot" ] || mkdir "$vedette_lib/aot"; } 2> /dev/null && [ -w "$vedette_lib/aot" ] || return 0
+  [ -z "${VEDETTE_NO_CACHE_BUILD:-}" ] && [ ! -e "$vedette_lib/aot/$1.failed" ] && vedette_caches_on_demand || return 0
   (nice -n 19 "$vedette_bin/vedette" caches --together 1 "$1" < /dev/null > "$vedette_lib/aot/log" 2>&1 &)
 }
 
-if [ ! -f "$vedette_lib/launcher.jar" ] && [ -z "${vedette_only_java:-}" ]; then
-  vedette_build || exit 1
-fi
 vedette_find_java || exit 1
+if [ ! -f "$vedette_lib/launcher.jar" ] && [ -z "${vedette_only_java:-}" ]; then
+  (vedette_build) || exit 1
+fi
 
 # The JVM names files by the locale. Where that knows ASCII only (services, cron, containers) it is given characters, and
 # keeps its collation and the rest.

@@ -2,6 +2,8 @@ package dev.vedette.launcher.caches;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
+import java.net.URL;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -39,9 +41,14 @@ final class AotCaches {
 
     private static final FileTime JAR_TIME = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
 
+    /** The exit status after SIGKILL, which may leave a truncated cache. */
+    private static final int KILLED = 128 + 9;
+
     private final Path lib;
     private final Path caches;
     private final PrintStream out;
+    /** Guarded by {@code this}. Once set, no process is started and no failure is recorded. */
+    private boolean aborted;
 
     /**
      * Creates a builder.
@@ -55,17 +62,24 @@ final class AotCaches {
         this.out = out;
     }
 
+    /** Returns the directory of the running program's jars. */
+    static Path installedLib() {
+        URL jar = AotCaches.class.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(URI.create(jar.toString())).resolveSibling("").normalize();
+    }
+
     /**
-     * Builds the missing caches, unless another process is already doing so.
+     * Builds the missing caches. Only one process does so at a time.
      *
+     * @param wait whether to wait for another process's build, instead of leaving the work to it
      * @param together the number of caches to build in parallel; a training run is idle about half the time
      * @return whether all caches now exist
      */
-    boolean make(Collection<Kind> kinds, int together) throws IOException, InterruptedException {
+    boolean make(Collection<Kind> kinds, int together, boolean wait) throws IOException, InterruptedException {
         Files.createDirectories(caches);
         try (FileChannel guard =
                         FileChannel.open(caches.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock lock = guard.tryLock()) {
+                FileLock lock = wait ? guard.lock() : guard.tryLock()) {
             if (lock == null) {
                 out.println("Another process is already building the AOT caches.");
                 return false;
@@ -78,11 +92,21 @@ final class AotCaches {
                 return true;
             }
             Path work = Files.createTempDirectory("vedette-training");
-            try {
-                return make(missing, together, work);
-            } finally {
-                delete(work);
-            }
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(work)));
+            return make(missing, together, work);
+        }
+    }
+
+    /** Kills the training processes and deletes their files. Runs at exit, also after SIGINT or SIGTERM. */
+    private synchronized void cleanUp(Path work) {
+        aborted = true;
+        List<ProcessHandle> running = ProcessHandle.current().descendants().toList();
+        running.forEach(ProcessHandle::destroyForcibly);
+        ProcessHandle.current().children().forEach(child -> child.onExit().join());
+        try {
+            delete(work);
+        } catch (IOException e) {
+            out.println("Cannot delete " + work + ": " + e);
         }
     }
 
@@ -109,6 +133,7 @@ final class AotCaches {
         long began = System.nanoTime();
         Kind kind = training.kind();
         Path unfinished = caches.resolve(kind + ".new");
+        Files.deleteIfExists(unfinished); // Left by an interrupted build.
         Process process = start(
                 work,
                 kind,
@@ -123,6 +148,10 @@ final class AotCaches {
             if (!Files.exists(unfinished)) {
                 throw new IOException("the training run produced no AOT cache");
             }
+            if (process.exitValue() == KILLED || !isCurrent()) {
+                out.println("Discarded the AOT cache " + kind + ": the training was killed or the jars have changed.");
+                return false;
+            }
             // Rename atomically: a process may start at any time, and running ones have the old file mapped.
             move(unfinished, cache(kind));
             Files.deleteIfExists(failure(kind));
@@ -130,15 +159,21 @@ final class AotCaches {
                     + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s");
             return true;
         } catch (IOException e) {
-            out.println("WARNING: no AOT cache for " + kind + ", so the program will start slowly: " + e.getMessage());
-            Path log = log(work, kind);
-            Files.readAllLines(log).forEach(line -> out.println("    " + line));
-            Files.copy(log, failure(kind), StandardCopyOption.REPLACE_EXISTING);
+            recordFailure(kind, log(work, kind), e);
             return false;
         } finally {
             process.destroyForcibly();
             Files.deleteIfExists(unfinished);
             Files.deleteIfExists(caches.resolve(kind + ".new.config"));
+        }
+    }
+
+    private synchronized void recordFailure(Kind kind, Path log, IOException cause) throws IOException {
+        if (!aborted) {
+            out.println(
+                    "WARNING: no AOT cache for " + kind + ", so the program will start slowly: " + cause.getMessage());
+            Files.readAllLines(log).forEach(line -> out.println("    " + line));
+            Files.copy(log, failure(kind), StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
@@ -155,7 +190,11 @@ final class AotCaches {
         return work.resolve(kind + ".log");
     }
 
-    private Process start(Path work, Kind kind, List<String> javaOptions, List<String> arguments) throws IOException {
+    private synchronized Process start(Path work, Kind kind, List<String> javaOptions, List<String> arguments)
+            throws IOException {
+        if (aborted) {
+            throw new IOException("the build was interrupted");
+        }
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         kind.options().forEach(options -> command.add("@" + lib.resolve("jvm/" + options + ".options")));
@@ -179,17 +218,21 @@ final class AotCaches {
                 Files.setLastModifiedTime(jar, JAR_TIME);
             }
         }
-        String stamp = stamp(jars);
-        Path stampFile = caches.resolve("stamp");
-        if (!Files.exists(stampFile) || !Files.readString(stampFile).equals(stamp)) {
+        if (!isCurrent()) {
             for (String ending : List.of(".aot", ".failed")) {
                 for (Path outdated : files(caches, ending)) {
                     Files.delete(outdated);
                 }
             }
             Files.writeString(caches.resolve("java.home"), System.getProperty("java.home") + "\n");
-            Files.writeString(stampFile, stamp);
+            Files.writeString(caches.resolve("stamp"), stamp(jars));
         }
+    }
+
+    /** Returns whether the cache directory belongs to the jars, options and JVM that are installed now. */
+    private boolean isCurrent() throws IOException {
+        Path stampFile = caches.resolve("stamp");
+        return Files.exists(stampFile) && Files.readString(stampFile).equals(stamp(files(lib, ".jar")));
     }
 
     private String stamp(List<Path> jars) throws IOException {

@@ -2,9 +2,7 @@ package dev.vedette.launcher.caches;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -23,7 +21,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Builds any missing AOT caches for the installed JVM, which make the programs start much faster."
-                + " Runs automatically after the first start from an unpacked archive.")
+                + " Runs automatically in the background after the first start.")
 public final class CachesCommand implements Callable<Integer> {
 
     @Parameters(
@@ -39,21 +37,21 @@ public final class CachesCommand implements Callable<Integer> {
             description = "Number of caches to build in parallel. Default: ${DEFAULT-VALUE}")
     private int together;
 
+    @Option(
+            names = "--wait",
+            description = "If another process is building caches, wait for it and then build the rest.")
+    private boolean wait;
+
     private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 
     /** Instantiated by picocli. */
     public CachesCommand() {}
 
     @Override
-    public Integer call() throws InterruptedException, URISyntaxException {
-        Path jar = Path.of(CachesCommand.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-        Path lib = jar.toAbsolutePath().resolveSibling("").normalize();
+    public Integer call() throws InterruptedException {
         try {
-            new AotCaches(lib, out).make(kinds.isEmpty() ? EnumSet.allOf(Kind.class) : kinds, Math.max(1, together));
+            new AotCaches(AotCaches.installedLib(), out)
+                    .make(kinds.isEmpty() ? EnumSet.allOf(Kind.class) : kinds, Math.max(1, together), wait);
             return 0;
         } catch (IOException e) {
             out.println("Cannot build the AOT caches: " + e);

@@ -7,7 +7,7 @@ import java.util.Locale;
  * The process types that each have their own AOT cache, with their main class and JVM options. Must match the scripts
  * in bin/.
  */
-enum Kind {
+public enum Kind {
     SERVER("ServerMain", "common store"),
     SENTINEL("ServerMain", "common small"),
     CLUSTERED_SERVER("ServerMain", "common store cluster"),

@@ -213,7 +213,10 @@ record TrainingWorkload(Path directory, Starter start) {
         Files.writeString(
                 cluster,
                 shippedCluster()
-                        .replaceAll("<cluster-name>.*?</cluster-name>", "<cluster-name>" + name + "</cluster-name>"));
+                        .replaceAll("<cluster-name>.*?</cluster-name>", "<cluster-name>" + name + "</cluster-name>")
+                        // Stay off the default ports, which real nodes on this host may need.
+                        .replace(">5701<", ">15751<")
+                        .replace(">5711<", ">15761<"));
         return List.of("--cluster-config", cluster.toString());
     }
 

@@ -3,7 +3,7 @@
  *
  * <p>Input: an installation's jars and JVM options, and the current JVM. Output: one file per process type in {@code
  * lib/aot}, which the scripts in {@code bin/} pass to the JVM. This runs during the build, on package installation and
- * after the first start from an unpacked archive. It never runs inside a server.
+ * in the background after a first start. It never runs inside a server.
  */
 @NullMarked
 package dev.vedette.launcher.caches;

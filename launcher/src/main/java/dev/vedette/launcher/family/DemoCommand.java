@@ -1,5 +1,7 @@
 package dev.vedette.launcher.family;
 
+import dev.vedette.launcher.caches.BackgroundBuild;
+import dev.vedette.launcher.caches.Kind;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.launcher.node.Installation;
 import dev.vedette.launcher.node.Signals;
@@ -9,8 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +26,8 @@ import picocli.CommandLine.Option;
 /**
  * The {@code vedette demo} command.
  *
- * <p>Exit status: 0 after a normal stop, 1 if a node could not be started.
+ * <p>Exit status: 0 after a normal stop, 1 if the start failed. A node that exits is reported, and the others
+ * keep running.
  */
 @Command(
         name = "demo",
@@ -92,6 +99,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     private final long beganNanos = System.nanoTime();
+    private final Set<Node> reportedExits = ConcurrentHashMap.newKeySet();
     private volatile boolean ready;
 
     /** Instantiated by picocli. */
@@ -121,12 +129,18 @@ public final class DemoCommand implements Callable<Integer> {
         new FamilyFiles(plan).prepare(fresh);
         CountDownLatch stop = new CountDownLatch(1);
         Signals.handle(signal -> stop.countDown(), "INT", "TERM", "HUP");
-        try (Family family =
-                inProcess ? new VedetteFamily(plan) : new ProcessFamily(plan, Installation.home(), this::ended)) {
-            FamilyStart start = new FamilyStart(family, plan, new Progress(), START_TIMEOUT, stop);
+        try (Family family = inProcess
+                        ? new VedetteFamily(plan)
+                        : new ProcessFamily(plan, Installation.home(), this::ended);
+                BackgroundBuild caches = new BackgroundBuild()) {
+            FamilyStart start = new FamilyStart(family, plan, new Progress(family), START_TIMEOUT, stop);
             if (start.run()) {
                 new Guide(family, plan, out).show(secondsSinceStart());
                 ready = true;
+                plan.nodes().stream()
+                        .filter(node -> family.end(node).isPresent())
+                        .forEach(node -> ended(family, node));
+                caches.start(Installation.home(), usedCaches(plan));
                 stop.await();
             }
             out.println();
@@ -140,12 +154,35 @@ public final class DemoCommand implements Callable<Integer> {
         return 0;
     }
 
+    private List<Kind> usedCaches(FamilyPlan plan) {
+        List<Kind> kinds = new ArrayList<>(List.of(Kind.CLUSTERED_SERVER));
+        if (!inProcess && plan.sentinels() > 0) {
+            kinds.add(Kind.CLUSTERED_SENTINEL);
+        }
+        if (!inProcess && plan.consolePort() > 0) {
+            kinds.add(Kind.CONSOLE);
+        }
+        return kinds;
+    }
+
     private double secondsSinceStart() {
         return (System.nanoTime() - beganNanos) / 1e9;
     }
 
     /** Prints one line per startup stage. */
     private final class Progress implements FamilyStart.Listener {
+        private final Family family;
+
+        Progress(Family family) {
+            this.family = family;
+        }
+
+        @Override
+        public void exited(Node node, String details) {
+            out.printf("%n%s%n", details);
+            reportExit(family, node);
+        }
+
         @Override
         public void begins(String stage) {
             out.printf("  %-12s ", stage + "...");
@@ -159,12 +196,15 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private void ended(Family family, Node node) {
-        if (!ready) {
-            return; // FamilyStart reports startup failures in more detail.
+        if (ready) { // Before that, FamilyStart reports exits in more detail.
+            reportExit(family, node);
         }
-        out.println();
-        out.println("The " + node + " has exited. Restart it with:");
-        out.println("  " + family.startCommand(node));
+    }
+
+    private void reportExit(Family family, Node node) {
+        if (reportedExits.add(node)) {
+            out.printf("%nThe %s has exited. Restart it with:%n  %s%n", node, family.startCommand(node));
+        }
     }
 
     private static Optional<String> takenPort(FamilyPlan plan) {

@@ -3,7 +3,10 @@ package dev.vedette.launcher.family;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -13,6 +16,9 @@ import java.util.function.BooleanSupplier;
  * Starts the nodes of a plan in stages, and waits until they have discovered each other. The console starts first, so
  * that the other nodes join an existing Hazelcast cluster instead of each forming their own. The servers start next.
  * The sentinels start once the servers reply, so that they do not mark a starting master as down.
+ *
+ * <p>If a node exits and the listener accepts that, the others are still started. Discovery may then never complete, so
+ * each stage waits only until the remaining nodes respond.
  */
 final class FamilyStart {
 
@@ -25,15 +31,23 @@ final class FamilyStart {
 
         /** Called when the current stage has finished. */
         void complete();
+
+        /** Called once for each node that exits. Throws to abort the start. */
+        void exited(Node node, String details) throws IOException;
     }
 
-    /** A listener that ignores all progress. */
+    /** A listener that ignores all progress and aborts the start if a node exits. */
     static final Listener SILENT = new Listener() {
         @Override
         public void begins(String stage) {}
 
         @Override
         public void complete() {}
+
+        @Override
+        public void exited(Node node, String details) throws IOException {
+            throw new IOException(details);
+        }
     };
 
     private final Family family;
@@ -42,6 +56,7 @@ final class FamilyStart {
     private final Listener listener;
     private final long deadlineNanos;
     private final CountDownLatch stop;
+    private final Set<Node> exited = new HashSet<>();
 
     /**
      * Prepares a start.
@@ -62,22 +77,43 @@ final class FamilyStart {
      * Starts all nodes and waits until they are ready.
      *
      * @return false if the start was cancelled
-     * @throws IOException if a node could not be started or has exited; the message has the details
+     * @throws IOException if a node could not be started, all have exited, or the listener aborts; the message has the details
      * @throws TimeoutException if the nodes were not ready in time; the message names the stage
      */
     boolean run() throws IOException, InterruptedException, TimeoutException {
         start(plan.consoles());
-        if (plan.consolePort() != 0 && !await("cluster", readiness::consoleAnswers)) {
+        if (plan.consolePort() != 0 && !await("cluster", () -> respond(plan.consoles()))) {
             return false;
         }
         start(plan.servers());
-        if (!await("servers", readiness::serversAnswer)) {
+        if (!await("servers", () -> respond(plan.servers()))) {
             return false;
         }
         start(plan.sentinelNodes());
-        return await("replication", () -> readiness.master().isPresent())
-                && (plan.sentinels() == 0 || await("sentinels", readiness::sentinelsAgree))
-                && (plan.consolePort() == 0 || await("console", readiness::consoleSeesAll));
+        return awaitDiscovery("replication", () -> readiness.master().isPresent())
+                && (plan.sentinels() == 0 || awaitDiscovery("sentinels", readiness::sentinelsAgree))
+                && (plan.consolePort() == 0 || awaitDiscovery("console", readiness::consoleSeesAll));
+    }
+
+    private boolean respond(List<Node> nodes) {
+        return nodes.stream().allMatch(node -> exited.contains(node) || readiness.responds(node));
+    }
+
+    private boolean awaitDiscovery(String stage, BooleanSupplier complete)
+            throws IOException, InterruptedException, TimeoutException {
+        return await(stage, () -> exited.isEmpty() ? complete.getAsBoolean() : respond(plan.nodes()));
+    }
+
+    private void reportExits() throws IOException {
+        for (Node node : plan.nodes()) {
+            Optional<String> details = family.end(node);
+            if (details.isPresent() && exited.add(node)) {
+                listener.exited(node, details.get());
+            }
+        }
+        if (exited.size() == plan.nodes().size()) {
+            throw new IOException("All nodes have exited. The logs are in " + plan.directory());
+        }
     }
 
     private void start(List<Node> nodes) throws IOException {
@@ -90,12 +126,7 @@ final class FamilyStart {
             throws IOException, InterruptedException, TimeoutException {
         listener.begins(stage);
         while (!ready.getAsBoolean()) {
-            for (Node node : plan.nodes()) {
-                String end = family.end(node).orElse("");
-                if (!end.isEmpty()) {
-                    throw new IOException(end);
-                }
-            }
+            reportExits();
             if (System.nanoTime() - deadlineNanos > 0) {
                 throw new TimeoutException(
                         "Timed out in startup stage '" + stage + "'. The logs are in " + plan.directory());

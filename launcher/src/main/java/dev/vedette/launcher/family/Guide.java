@@ -23,13 +23,17 @@ final class Guide {
 
     void show(double readyAfterSeconds) {
         List<Node> servers = plan.servers();
-        Node master = new Readiness(plan).master().orElse(servers.getFirst());
-        Optional<Node> replica =
-                servers.stream().filter(server -> !server.equals(master)).findFirst();
+        Readiness readiness = new Readiness(plan);
+        Node master = readiness.master().or(readiness::masterOfSentinels).orElse(servers.getFirst());
+        Optional<Node> replica = servers.stream()
+                .filter(server -> !server.equals(master) && family.end(server).isEmpty())
+                .findFirst();
         out.printf("%nReady after %.1f s.%n%n", readyAfterSeconds);
         for (Node node : plan.nodes()) {
             String role = node.equals(master) ? "master" : servers.contains(node) ? "replica" : "";
-            out.printf("  %-15s %-8s %s%n", node, role, family.whereabouts(node));
+            out.printf(
+                    "  %-15s %-8s %s%n",
+                    node, family.end(node).isPresent() ? "exited" : role, family.whereabouts(node));
         }
         out.println();
         out.println("Things to try, in another terminal:");

@@ -1,5 +1,6 @@
 package dev.vedette.launcher.family;
 
+import dev.vedette.launcher.caches.BackgroundBuild;
 import dev.vedette.launcher.family.FamilyPlan.Kind;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import java.io.IOException;
@@ -56,6 +57,8 @@ final class ProcessFamily implements Family {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output(node).toFile());
+        // The demo builds the AOT caches itself, after all nodes have started.
+        builder.environment().put(BackgroundBuild.SUPPRESS_VARIABLE, "1");
         if (node.kind() == Kind.SERVER) {
             builder.environment().putIfAbsent(JAVA_OPTIONS, SMALL_HEAP);
         }

@@ -27,9 +27,11 @@ final class Readiness {
         this.plan = plan;
     }
 
-    /** Returns true if every server replies to PING. */
-    boolean serversAnswer() {
-        return plan.servers().stream().allMatch(node -> ask(node, "PING").isPresent());
+    /** Returns true if the node serves requests. A console that does has also joined the Hazelcast cluster. */
+    boolean responds(Node node) {
+        return node.kind() == FamilyPlan.Kind.CONSOLE
+                ? consoleState().isPresent()
+                : ask(node, "PING").isPresent();
     }
 
     /** Returns the master that has all replicas online, if there is one. */
@@ -80,11 +82,6 @@ final class Readiness {
 
     private static Reply word(int number) {
         return Reply.Bulk.of(Integer.toString(number));
-    }
-
-    /** Returns true if the console responds, which implies that it has joined the Hazelcast cluster. */
-    boolean consoleAnswers() {
-        return consoleState().isPresent();
     }
 
     /** Returns true if the console gets status directly from every node, not just through other nodes' reports. */
