@@ -1,13 +1,15 @@
 # `make help` lists the targets. Maven runs on the JDK that scripts/jdk25.sh finds, because the formatter must parse Java 25.
-MVN = JAVA_HOME="$$(scripts/jdk25.sh)" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC $$MAVEN_OPTS" mvn -B -ntp
+MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
+	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
+MVN = $(MAVEN_ENV) mvn -B -ntp
 
-.PHONY: help tools lint build packages image test-packages test-kubernetes test test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
+.PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
 	bench-proportion bench-first-calls bench-console format
 
 build: ## Build launcher/target/dist, the archive and the AOT caches.
-	$(MVN) -DskipTests package
+	$(MVN) -T 2 -DskipTests package
 
 help: ## List the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-18s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -31,18 +33,22 @@ tools: ## List the missing linters and test tools, then install them.
 lint: ## Lint and type-check the Python, shell and JavaScript files and the workflow.
 	@. scripts/tools-env.sh && scripts/lint/lint.py
 
+check: lint ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
+	$(MVN) -T 2 test
+
+test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
+	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
+
 test: tools ## Install missing test tools, then run all checks and tests. IO_THREADS=4 forces I/O threads.
 	@$(MAKE) --no-print-directory lint
-	$(MVN) verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
+	$(MVN) -T 2 verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
 
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
-	$(MVN) -q -Dquick -pl launcher -am verify -Dtest=none -Dit.test=ThreeHostsIT -Dvedette.hosts=yes \
-		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+	@$(MAKE) test-one T=ThreeHostsIT ARGS=-Dvedette.hosts=yes
 
 test-model: ## Check 1,000 seeded sequences of operator actions against a model; 5 min. SEED=42 replays one.
-	$(MVN) -q -Dquick -pl launcher -am verify -Dtest=none -Dit.test=OperatorActionsIT \
-		$(if $(SEED),-Dvedette.model.seed=$(SEED) -Dvedette.model.sequences=1,-Dvedette.model.sequences=1000) \
-		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+	@$(MAKE) test-one T=OperatorActionsIT \
+		ARGS="$(if $(SEED),-Dvedette.model.seed=$(SEED) -Dvedette.model.sequences=1,-Dvedette.model.sequences=1000)"
 
 try-alerts: ## Check that each Prometheus alert rule fires. Needs Prometheus; 2 min.
 	promtool test rules examples/monitoring/alerts-test.yml

@@ -28,12 +28,8 @@
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><scope>test</scope></dependency>
-    <!-- Only tests use it directly here, but it cannot have test scope: sentinels need it at run time. -->
+    <!-- Sentinels need it at run time. -->
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId></dependency>
     <!-- Dependencies of the TLS library, repeated here to put them last: only unusual TLS files need these large, signed jars. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
@@ -92,6 +88,14 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
+            <id>dist-root</id><phase>package</phase><goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/dist</outputDirectory>
+              <resources><resource><directory>..</directory><includes><include>cluster.xml</include></includes></resource></resources>
+            </configuration>
+          </execution>
+          <!-- Last, because bin/ treats the build as complete once launcher.jar exists. -->
+          <execution>
             <id>dist</id><phase>package</phase><goals><goal>copy-resources</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
@@ -99,13 +103,6 @@
                 <resource><directory>src/dist</directory></resource>
                 <resource><directory>${project.build.directory}</directory><includes><include>launcher.jar</include></includes></resource>
               </resources>
-            </configuration>
-          </execution>
-          <execution>
-            <id>dist-root</id><phase>package</phase><goals><goal>copy-resources</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/dist</outputDirectory>
-              <resources><resource><directory>..</directory><includes><include>cluster.xml</include></includes></resource></resources>
             </configuration>
           </execution>
         </executions>
@@ -137,7 +134,7 @@
       </build>
     </profile>
     <!-- Builds the AOT caches, then the archive, which omits them because they are specific to one JVM.
-         -Dquick skips both steps, and the automatic first build skips the archive. -->
+         -Dquick and the automatic first build skip both steps. -->
     <profile>
       <id>distribution</id>
       <activation><property><name>!quick</name></property></activation>
@@ -153,7 +150,7 @@
                   <executable>sh</executable>
                   <arguments>
                     <argument>-c</argument>
-                    <argument>exec "$(../scripts/jdk25.sh)/bin/java" -cp target/dist/lib/launcher.jar dev.vedette.launcher.VedetteMain caches</argument>
+                    <argument>exec "$(../scripts/jdk25.sh)/bin/java" -cp target/dist/lib/launcher.jar dev.vedette.launcher.VedetteMain caches --wait --together 3</argument>
                   </arguments>
                 </configuration>
               </execution>

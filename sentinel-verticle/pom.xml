@@ -10,6 +10,11 @@
   <artifactId>sentinel-verticle</artifactId>
   <name>Vedette: sentinel verticle</name>
 
+  <properties>
+    <!-- The model tests and simulations run long enough to gain from the optimizing compiler. -->
+    <unit.test.jit/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>

@@ -10,6 +10,11 @@
   <artifactId>store-verticle</artifactId>
   <name>Vedette: store verticle</name>
 
+  <properties>
+    <!-- The model tests and simulations run long enough to gain from the optimizing compiler. -->
+    <unit.test.jit/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>

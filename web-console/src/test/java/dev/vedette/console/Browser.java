@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Program;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,11 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
+import org.openqa.selenium.InvalidElementStateException;
+import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -40,10 +45,9 @@ public final class Browser implements AutoCloseable {
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.WARNING);
         ChromeOptions options = new ChromeOptions();
-        options.setBinary("/usr/bin/chromium");
+        options.setBinary(onPath("chromium"));
         options.addArguments(
                 "--headless=new",
-                "--no-sandbox",
                 "--disable-gpu",
                 "--disable-quic",
                 "--no-first-run",
@@ -53,16 +57,27 @@ public final class Browser implements AutoCloseable {
                 "--accept-lang=en",
                 "--window-size=" + WIDTH + "," + HEIGHT,
                 "--user-data-dir=" + profile);
+        if (System.getProperty("user.name").equals("root")) {
+            options.addArguments("--no-sandbox"); // Chromium refuses to run as root with its sandbox.
+        }
         options.setExperimentalOption(
                 "prefs", Map.of("credentials_enable_service", false, "profile.password_manager_leak_detection", false));
         options.setCapability("goog:loggingPrefs", logs);
-        File program = new File(System.getProperty("webdriver.chrome.driver", "/usr/bin/chromedriver"));
+        File program = new File(System.getProperty("webdriver.chrome.driver", onPath("chromedriver")));
         return new Browser(new ChromeDriver(
                 new ChromeDriverService.Builder()
                         .usingDriverExecutable(program)
                         .usingAnyFreePort()
                         .build(),
                 options));
+    }
+
+    private static String onPath(String program) {
+        try {
+            return Program.shell("command -v " + program).output().strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public ChromeDriver driver() {
@@ -94,8 +109,36 @@ public final class Browser implements AutoCloseable {
         return find(css).getText();
     }
 
+    /** Like {@link Eventually#match}, but also retries while an element is missing, replaced or not yet usable. */
+    public <T extends @Nullable Object> T awaitMatch(
+            String what, Eventually.Question<T> question, Predicate<? super T> wanted) {
+        return Eventually.match(
+                what,
+                () -> {
+                    try {
+                        return question.ask();
+                    } catch (NoSuchElementException
+                            | StaleElementReferenceException
+                            | InvalidElementStateException notRendered) {
+                        throw new AssertionError(notRendered);
+                    }
+                },
+                wanted);
+    }
+
+    public void awaitEqual(String what, Object wanted, Eventually.Question<? extends @Nullable Object> question) {
+        awaitMatch(what + " is " + wanted, question, wanted::equals);
+    }
+
+    public void awaitHolds(String what, Eventually.Claim claim) {
+        awaitEqual(what, true, () -> {
+            claim.check();
+            return true;
+        });
+    }
+
     public void click(String css) {
-        Eventually.holds(css + " can be clicked", () -> {
+        awaitHolds(css + " can be clicked", () -> {
             WebElement element = find(css);
             assertTrue(element.isEnabled(), "it is disabled");
             element.click();
@@ -103,12 +146,12 @@ public final class Browser implements AutoCloseable {
     }
 
     public void type(String css, CharSequence... keys) {
-        Eventually.holds(css + " takes keys", () -> find(css).sendKeys(keys));
+        awaitHolds(css + " takes keys", () -> find(css).sendKeys(keys));
     }
 
     /** Waits until an element shows {@code part}, and returns all its text. */
     public String awaitText(String css, String part) {
-        return Eventually.match(css + " shows " + part, () -> text(css), text -> text.contains(part));
+        return awaitMatch(css + " shows " + part, () -> text(css), text -> text.contains(part));
     }
 
     public @Nullable Object script(String script, Object... arguments) {
@@ -133,7 +176,7 @@ public final class Browser implements AutoCloseable {
 
     /** The page needs no sideways scrolling. */
     public void assertFits() {
-        Eventually.equal(
+        awaitEqual(
                 "the overflow of " + driver.getCurrentUrl(),
                 "0",
                 () -> String.valueOf(

@@ -102,31 +102,31 @@ class BrowserIT {
 
         List<SimulatedCluster.Step> steps = cluster.failover();
         play(steps.get(0));
-        Eventually.match(
+        browser.awaitMatch(
                 "the lost master is shown as such",
                 () -> text(".card[data-node='127.0.0.1:6379']"),
                 card -> card.contains("silent for"));
         play(steps.get(1));
-        Eventually.holds("a sentinel's suspicion is shown", () -> {
+        browser.awaitHolds("a sentinel's suspicion is shown", () -> {
             assertEquals("Master under suspicion", text("#headline h1"));
             assertEquals("sdown", find(".guard[data-node='127.0.0.1:26380']").getDomAttribute("data-opinion"));
         });
         play(steps.get(2));
         play(steps.get(3));
-        Eventually.equal("the headline", "Election of a leader", () -> text("#headline h1"));
+        browser.awaitEqual("the headline", "Election of a leader", () -> text("#headline h1"));
         steps.subList(4, 7).forEach(this::play);
-        Eventually.holds("the promotion is shown", () -> {
+        browser.awaitHolds("the promotion is shown", () -> {
             assertEquals("Promoting a replica", text("#headline h1"));
             assertTrue(text("#headline p").contains("127.0.0.1:6380"));
         });
         browser.screenshots("failover");
         steps.subList(7, steps.size()).forEach(this::play);
-        Eventually.holds("news stand behind trouble", () -> {
+        browser.awaitHolds("news stand behind trouble", () -> {
             assertEquals("A node is silent", text("#headline h1"));
             assertTrue(text("#headline .news").startsWith("Failover complete: 127.0.0.1:6380 has taken over"));
         });
         vertx.runOnContext(now -> cluster.revive(6379, 6380));
-        Eventually.holds("the end of the failover is shown", () -> {
+        browser.awaitHolds("the end of the failover is shown", () -> {
             assertEquals("Failover complete", text("#headline h1"));
             assertEquals("complete", text("#failover-phase"));
             assertEquals("master", role("127.0.0.1:6380"));
@@ -160,7 +160,7 @@ class BrowserIT {
                         NodeStatus.ADDRESS,
                         new NodeStatus("127.0.0.1:7000", NodeStatus.SERVER, 0, Simulation.HOSTILE_INFO));
         browser.script("location.hash = 'info/' + encodeURIComponent('127.0.0.1:7000')");
-        Eventually.holds(
+        browser.awaitHolds(
                 "markup is shown as text",
                 () -> assertEquals(
                         "<img src=x onerror=\"window.owned=1\">",
@@ -169,16 +169,17 @@ class BrowserIT {
         assertEquals(true, browser.script("return window.owned === undefined"));
 
         browser.script("location.hash = 'info/' + encodeURIComponent('127.0.0.1:6379')");
-        Eventually.equal("the search is there", true, () -> find("#info-search").isDisplayed());
+        browser.awaitEqual(
+                "the search is there", true, () -> find("#info-search").isDisplayed());
         find("#info-search").sendKeys("repl_offset");
-        Eventually.equal(
+        browser.awaitEqual(
                 "the number of fields found",
                 1,
                 () -> browser.all(".fields tbody tr").size());
         String before = text("tr[data-field=master_repl_offset] td");
-        Eventually.match(
+        browser.awaitMatch(
                 "the offset goes on", () -> text("tr[data-field=master_repl_offset] td"), now -> !now.equals(before));
-        Eventually.match(
+        browser.awaitMatch(
                 "the change is marked",
                 () -> browser.all("tr[data-field=master_repl_offset] td.changed"),
                 marked -> !marked.isEmpty());
@@ -192,11 +193,12 @@ class BrowserIT {
                         new NodeAddresses("127.0.0.1:6379").command(),
                         message -> message.reply(Buffer.buffer("$" + 5 + "\r\nhello\r\n")));
         find("nav a[href='#shell']").click();
-        Eventually.equal("the prompt is there", true, () -> find("#shell-line").isDisplayed());
+        browser.awaitEqual(
+                "the prompt is there", true, () -> find("#shell-line").isDisplayed());
         find("#shell-line").sendKeys("GET greeting", Keys.ENTER);
-        Eventually.equal("the output", "\"hello\"", () -> text("#shell-output pre"));
+        browser.awaitEqual("the output", "\"hello\"", () -> text("#shell-output pre"));
         find("#shell-line").sendKeys(Keys.ARROW_UP);
-        Eventually.equal(
+        browser.awaitEqual(
                 "the line",
                 "GET greeting",
                 () -> String.valueOf(find("#shell-line").getDomProperty("value")));
@@ -214,28 +216,29 @@ class BrowserIT {
             });
         }
         find("nav a[href='#shell']").click();
-        Eventually.equal("the prompt", "127.0.0.1:6379 (master)>", () -> text("label[for=shell-line]"));
+        browser.awaitEqual("the prompt", "127.0.0.1:6379 (master)>", () -> text("label[for=shell-line]"));
         find("#shell-line").sendKeys("FLUSHALL");
         vertx.runOnContext(now -> {
             cluster.follow(6380, 0);
             cluster.follow(6379, 6380);
         });
-        Eventually.equal("the prompt", "127.0.0.1:6379 (replica)>", () -> text("label[for=shell-line]"));
+        browser.awaitEqual("the prompt", "127.0.0.1:6379 (replica)>", () -> text("label[for=shell-line]"));
         assertTrue(
                 text("#shell-role").startsWith("127.0.0.1:6379 was a master when you chose it and is a replica now"));
         find("#shell-line").sendKeys(Keys.ENTER);
-        Eventually.equal(
+        browser.awaitEqual(
                 "the question",
                 "127.0.0.1:6379 (replica): FLUSHALL deletes every key of every database.",
                 () -> text("#shell-question"));
         browser.driver().switchTo().activeElement().sendKeys(Keys.ENTER);
-        Eventually.equal(
+        browser.awaitEqual(
                 "the line", "FLUSHALL", () -> String.valueOf(find("#shell-line").getDomProperty("value")));
         assertEquals(List.of(), taken, "Enter alone does no harm");
         find("#shell-line").sendKeys(Keys.ENTER);
-        Eventually.equal("the question is there", true, () -> find("#shell-yes").isDisplayed());
+        browser.awaitEqual(
+                "the question is there", true, () -> find("#shell-yes").isDisplayed());
         find("#shell-yes").click();
-        Eventually.equal("the answer", "6379", () -> text("#shell-output pre"));
+        browser.awaitEqual("the answer", "6379", () -> text("#shell-output pre"));
         assertEquals(1, taken.size());
         browser.noComplaints();
     }
@@ -245,9 +248,9 @@ class BrowserIT {
         browser.script("Object.defineProperty(document, 'hidden', {value: true});"
                 + "document.dispatchEvent(new Event('visibilitychange'))");
         play(cluster.failover().get(0));
-        Eventually.match("the title tells of it", browser.driver()::getTitle, title -> title.startsWith("🔴 "));
+        browser.awaitMatch("the title tells of it", browser.driver()::getTitle, title -> title.startsWith("🔴 "));
         vertx.close().toCompletionStage().toCompletableFuture().get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
-        Eventually.match(
+        browser.awaitMatch(
                 "the title tells of the end", browser.driver()::getTitle, title -> title.startsWith("⚫ Not connected"));
     }
 
@@ -255,16 +258,16 @@ class BrowserIT {
     void anAddressOfTheShellOrInfoShowsThatNodeOrNone() {
         for (String odd : List.of("info/10.9.9.9%3A1", "info/%zz", "shell/10.9.9.9%3A1", "shell/%", "nonsense/%/x")) {
             browser.script("location.hash = arguments[0]", odd);
-            Eventually.match("there is a page for " + odd, () -> text("#main"), shown -> !shown.isBlank());
+            browser.awaitMatch("there is a page for " + odd, () -> text("#main"), shown -> !shown.isBlank());
         }
         browser.awaitText("#main", "There is no such page.");
         browser.go("overview/other");
         browser.awaitText("#main", "No family other is known.");
         assertEquals(List.of(), browser.all(".topology"));
         browser.script("location.hash = 'info/10.9.9.9%3A1'");
-        Eventually.equal("the page", "No node 10.9.9.9:1 is known.", () -> text("#info-none"));
+        browser.awaitEqual("the page", "No node 10.9.9.9:1 is known.", () -> text("#info-none"));
         browser.script("location.hash = 'info/127.0.0.1%3A6381'");
-        Eventually.equal("the port", "6381", () -> text("tr[data-field=tcp_port] td"));
+        browser.awaitEqual("the port", "6381", () -> text("tr[data-field=tcp_port] td"));
         browser.noComplaints();
     }
 
@@ -272,9 +275,9 @@ class BrowserIT {
     void thePageSaysThatTheConsoleIsGone() throws Exception {
         vertx.close().toCompletionStage().toCompletableFuture().get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
 
-        Eventually.match("the page says so", () -> text("#connection"), text -> text.startsWith("Not connected"));
-        Eventually.equal("the headline", "Not connected to the console", () -> text("#headline h1"));
-        Eventually.equal(
+        browser.awaitMatch("the page says so", () -> text("#connection"), text -> text.startsWith("Not connected"));
+        browser.awaitEqual("the headline", "Not connected to the console", () -> text("#headline h1"));
+        browser.awaitEqual(
                 "the title",
                 "⚫ Not connected to the console · Vedette",
                 () -> browser.driver().getTitle());

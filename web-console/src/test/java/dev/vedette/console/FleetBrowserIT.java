@@ -8,7 +8,6 @@ import dev.vedette.console.history.Recorder;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodeView;
-import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.bus.NodeStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -100,7 +99,7 @@ class FleetBrowserIT {
 
     private static void awaitAllConditions() {
         browser.click("#headline summary");
-        Eventually.equal(
+        browser.awaitEqual(
                 "the conditions",
                 Set.of(
                         "save-failed",
@@ -157,7 +156,7 @@ class FleetBrowserIT {
         browser.awaitText("#families tbody tr", SimulatedFleet.MARKUP);
         press("/");
         press("feeds");
-        Eventually.equal(
+        browser.awaitEqual(
                 "the families shown", 1, () -> browser.all("#families tbody tr").size());
         browser.type("#families tbody a", Keys.ENTER);
         browser.awaitText(".behind > .edge[data-to='" + FLEET.id("feeds", 2) + "']", "3.7 MiB");
@@ -167,7 +166,7 @@ class FleetBrowserIT {
         press("?");
         browser.awaitText("#shortcuts", "Go to a view");
         press(Keys.ESCAPE);
-        Eventually.equal("the dialogs", List.of(), () -> browser.all("dialog"));
+        browser.awaitEqual("the dialogs", List.of(), () -> browser.all("dialog"));
         press("3");
         browser.awaitText("#history [data-code=writes-refused]", "ongoing");
     }
@@ -196,7 +195,7 @@ class FleetBrowserIT {
                 browser.assertFits();
             }
         }
-        Eventually.equal(
+        browser.awaitEqual(
                 "what overflows",
                 "[]",
                 () -> String.valueOf(

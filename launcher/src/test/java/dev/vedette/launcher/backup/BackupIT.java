@@ -3,14 +3,15 @@ package dev.vedette.launcher.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.launcher.RunningProgram;
-import dev.vedette.launcher.nodes.Maker;
-import dev.vedette.launcher.nodes.Node;
-import dev.vedette.launcher.nodes.Servers;
-import dev.vedette.launcher.nodes.Talk;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.RunningProgram;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +51,8 @@ class BackupIT {
     }
 
     private static void populate(Node node, int keys, int valueBytes) throws IOException {
-        try (Talk talk = node.talk()) {
-            talk.text("DEBUG", "POPULATE", Integer.toString(keys), "key", Integer.toString(valueBytes));
+        try (TestClient client = node.connect()) {
+            client.text("DEBUG", "POPULATE", Integer.toString(keys), "key", Integer.toString(valueBytes));
         }
     }
 
@@ -66,8 +67,8 @@ class BackupIT {
         config.addAll(List.of("tls-port " + tlsPort, "unixsocket " + socket, "user backup on >pw +psync +replconf"));
         Node server = servers.start(Maker.VEDETTE, config.toArray(String[]::new));
         populate(server, 10, 10);
-        try (Talk talk = server.talk()) {
-            talk.text("CONFIG", "SET", "requirepass", "secret");
+        try (TestClient client = server.connect()) {
+            client.text("CONFIG", "SET", "requirepass", "secret");
         }
         backup("-p", server.port()).expect(3, "requires authentication");
         backup("-p", server.port(), "-a", "wrong").expect(3, "WRONGPASS");
@@ -98,14 +99,10 @@ class BackupIT {
     void aBackupLargerThanTheHeapIsStreamed() throws Exception {
         Node redis = servers.start(Maker.REDIS, "rdbcompression no");
         populate(redis, 10_000, 10_000);
-        try (RunningProgram program = RunningProgram.start(
-                scratch,
-                RunningProgram.installed("env"),
-                "VEDETTE_JAVA_OPTS=-Xmx24m",
-                RunningProgram.bin().resolve("vedette").toString(),
-                "backup",
-                "--port=" + redis.port(),
-                backups.toString())) {
+        try (RunningProgram program = Program.bin("vedette", "backup", "--port=" + redis.port(), backups.toString())
+                .javaOptions("-Xmx24m")
+                .in(scratch)
+                .start()) {
             assertEquals(0, program.awaitExit(), program.err());
         }
         assertTrue(Files.size(Samples.entry(backups, "vedette-")) > 100_000_000);
@@ -119,13 +116,13 @@ class BackupIT {
         for (boolean serverFails : List.of(false, true)) {
             redis.awaitInfo("persistence", "rdb_bgsave_in_progress", "0");
             try (RunningProgram program = Run.start(scratch, "backup", file, "--force", "-p", redis.port());
-                    Talk talk = redis.talk()) {
+                    TestClient client = redis.connect()) {
                 Eventually.holds(
                         "a part has been written",
                         () -> assertTrue(
                                 Files.size(Samples.entry(backups, ".vedette").resolve("partial")) > 0));
                 if (serverFails) {
-                    talk.text("CLIENT", "KILL", "TYPE", "replica");
+                    client.text("CLIENT", "KILL", "TYPE", "replica");
                     assertEquals(3, program.awaitExit());
                     assertTrue(program.err().contains("failed after"), program.err());
                 } else {

@@ -3,13 +3,13 @@ package dev.vedette.launcher.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.vedette.launcher.nodes.Maker;
-import dev.vedette.launcher.nodes.Node;
-import dev.vedette.launcher.nodes.Servers;
-import dev.vedette.launcher.nodes.Talk;
 import dev.vedette.launcher.system.DirectoryLock;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,10 +43,10 @@ class RestoreIT {
 
     /** Runs commands whose arguments are separated by spaces, and returns the last reply. */
     private static String run(Node node, String... commands) throws IOException {
-        try (Talk talk = node.talk()) {
+        try (TestClient client = node.connect()) {
             String reply = "";
             for (String command : commands) {
-                reply = talk.text(command.split(" ", -1));
+                reply = client.text(command.split(" ", -1));
             }
             return reply;
         }

@@ -3,7 +3,8 @@ package dev.vedette.launcher.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.launcher.RunningProgram;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.RunningProgram;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -40,8 +41,9 @@ record Run(int status, String output) {
     }
 
     static RunningProgram start(Path scratch, Object... arguments) throws IOException {
-        return RunningProgram.start(
-                Files.createTempDirectory(scratch, "run"), RunningProgram.bin().resolve("vedette"), strings(arguments));
+        return Program.bin("vedette", arguments)
+                .in(Files.createTempDirectory(scratch, "run"))
+                .start();
     }
 
     private static String[] strings(Object... arguments) {

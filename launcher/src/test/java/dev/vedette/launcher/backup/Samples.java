@@ -89,6 +89,6 @@ final class Samples {
                 .reduce((first, second) -> {
                     throw new AssertionError("found both " + first + " and " + second);
                 })
-                .orElseThrow();
+                .orElseThrow(() -> new AssertionError("no " + text + " in " + directory));
     }
 }

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.TestClient;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import redis.clients.jedis.Jedis;
 
 /** A family inside this JVM: replication, a failover, a return, and a second life in the same directory. */
 @Isolated("a process that another test spawns holds the sockets of this JVM for some milliseconds")
@@ -20,14 +20,8 @@ class VedetteFamilyIT {
     @TempDir
     Path directory;
 
-    private static Jedis client(Node node) {
-        return new Jedis("127.0.0.1", node.port());
-    }
-
     private static String role(Node node) {
-        try (Jedis client = client(node)) {
-            return String.valueOf(client.role().getFirst());
-        }
+        return TestClient.list(node.port(), "ROLE").getFirst();
     }
 
     @Test
@@ -35,8 +29,9 @@ class VedetteFamilyIT {
         try (VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 0, 0))) {
             Node server = family.master();
             for (int life = 0; life < 100; life++) {
-                try (Jedis client = client(server)) {
-                    Eventually.equal("answer of " + server, "PONG", client::ping);
+                Eventually.equal("answer of " + server, "PONG", () -> TestClient.text(server.port(), "PING"));
+                try (TestClient client = new TestClient(server.port())) {
+                    assertEquals("PONG", client.text("PING"));
                     family.stop(server);
                     assertFalse(FamilyPlan.isTaken(server.port()), "still listens after life " + life);
                 }
@@ -54,24 +49,24 @@ class VedetteFamilyIT {
         Node successor;
         try (VedetteFamily family = VedetteFamily.start(plan)) {
             assertEquals(old, family.master());
-            try (Jedis client = client(old)) {
-                client.set("before", "kept");
-                assertEquals(2, client.waitReplicas(2, 10_000));
+            try (TestClient client = new TestClient(old.port())) {
+                client.text("SET", "before", "kept");
+                assertEquals("2", client.text("WAIT", "2", "10000"));
             }
             family.stop(old);
             assertFalse(family.isRunning(old));
             successor = Eventually.match("another server is the master", family::master, master -> !master.equals(old));
             Eventually.equal("role of " + successor, "master", () -> role(successor));
-            try (Jedis client = client(successor)) {
-                assertEquals("kept", client.get("before"));
-                client.set("after", "new");
+            try (TestClient client = new TestClient(successor.port())) {
+                assertEquals("kept", client.text("GET", "before"));
+                client.text("SET", "after", "new");
             }
             family.start(old);
             assertTrue(family.isRunning(old));
             Eventually.holds("the old master has come back as a replica", () -> {
                 assertEquals("slave", role(old));
-                try (Jedis client = client(old)) {
-                    assertEquals("new", client.get("after"));
+                try (TestClient client = new TestClient(old.port())) {
+                    assertEquals("new", client.text("GET", "after"));
                 }
             });
         }
@@ -81,8 +76,8 @@ class VedetteFamilyIT {
         try (VedetteFamily again = VedetteFamily.start(plan)) {
             assertEquals(successor, again.master());
             assertNotEquals(old, successor);
-            try (Jedis client = client(successor)) {
-                assertEquals("new", client.get("after"));
+            try (TestClient client = new TestClient(successor.port())) {
+                assertEquals("new", client.text("GET", "after"));
             }
         }
     }

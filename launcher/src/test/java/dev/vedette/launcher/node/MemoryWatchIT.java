@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.log.NodeLog;
-import java.nio.file.Files;
+import dev.vedette.testkit.Program;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,23 +39,10 @@ class MemoryWatchIT {
 
     @Test
     void aProcessWithoutMemoryForItsLastLineEndsAllTheSame(@TempDir Path directory) throws Exception {
-        Path out = directory.resolve("out");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx16m",
-                        "-XX:+UseG1GC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Glutton.class.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(out.toFile())
-                .start();
-        try {
-            assertTrue(process.waitFor(90, TimeUnit.SECONDS), "it lives on");
-            assertEquals(1, process.exitValue());
-            assertTrue(Files.readString(out).contains("Out of memory: "), Files.readString(out));
-        } finally {
-            process.destroyForcibly();
-        }
+        Program.Result result = Program.java(Glutton.class, "-Xmx16m", "-XX:+UseG1GC")
+                .in(directory)
+                .run();
+        assertEquals(1, result.status());
+        assertTrue(result.output().contains("Out of memory: "), result.output());
     }
 }

@@ -1,14 +1,16 @@
 package dev.vedette.testkit;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for what other threads and processes do. A question that fails, because nobody listens yet or a field is missing,
- * has no answer yet and is asked again; only {@link Hopeless} ends the wait before its time.
+ * Polls for the effects of other threads and processes. An attempt is repeated only after a failed assertion or an I/O
+ * error, such as a refused connection. Any other exception is a bug and fails the test at once.
  */
 public final class Eventually {
 
@@ -84,6 +86,10 @@ public final class Eventually {
             } catch (InterruptedException interrupted) {
                 throw interrupted(what);
             } catch (Exception | AssertionError notYet) {
+                if (!isTransient(notYet)) {
+                    throw new AssertionError(
+                            "Unexpected exception while waiting until " + what + ": " + notYet, notYet);
+                }
                 if (last) {
                     throw new AssertionError(
                             "Waited " + limit.toSeconds() + " s until " + what + ", but there was: " + notYet, notYet);
@@ -96,6 +102,13 @@ public final class Eventually {
             }
             pauseMicros = Math.min(PAUSE_MICROS_MAX, pauseMicros * 3 / 2);
         }
+    }
+
+    /** Client libraries and lambdas wrap I/O errors in unchecked exceptions, so the causes count too. */
+    private static boolean isTransient(Throwable failure) {
+        return failure instanceof AssertionError
+                || Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(IOException.class::isInstance);
     }
 
     private static AssertionError interrupted(String what) {

@@ -4,13 +4,37 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class EventuallyTest {
 
     private final AtomicInteger asked = new AtomicInteger();
+
+    @Test
+    void failsAtOnceOnAnUnexpectedException() {
+        AssertionError failure = assertThrows(
+                AssertionError.class,
+                () -> Eventually.equal("the number", 1, () -> Integer.valueOf("x" + asked.incrementAndGet())));
+        assertEquals(
+                NumberFormatException.class,
+                Objects.requireNonNull(failure.getCause()).getClass());
+        assertEquals(1, asked.get());
+    }
+
+    @Test
+    void retriesAWrappedConnectionError() {
+        Eventually.holds("it connects", () -> {
+            if (asked.incrementAndGet() < 3) {
+                throw new UncheckedIOException(new ConnectException());
+            }
+        });
+        assertEquals(3, asked.get());
+    }
 
     @Test
     void asksAgainWhereNobodyAnswersYet() {

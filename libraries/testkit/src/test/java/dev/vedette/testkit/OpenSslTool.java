@@ -1,10 +1,8 @@
 package dev.vedette.testkit;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 
 /** Runs the {@code openssl} program in a directory, to create files as operators do and to serve as a reference. */
 public record OpenSslTool(Path directory) {
@@ -17,19 +15,9 @@ public record OpenSslTool(Path directory) {
 
     /** Runs a shell command line with empty input. */
     public Result attempt(String commandLine) throws IOException, InterruptedException {
-        Path output = Files.createTempFile(directory, "output", "");
-        Process process = new ProcessBuilder("sh", "-ec", commandLine)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        process.getOutputStream().close();
-        if (!process.waitFor(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-            throw new AssertionError("Timed out: " + commandLine);
-        }
-        return new Result(process.exitValue() == 0, Files.readString(output, StandardCharsets.ISO_8859_1));
+        Program.Result result =
+                Program.shell("exec 2>&1; " + commandLine).in(directory).run();
+        return new Result(result.status() == 0, result.out());
     }
 
     /** Runs a shell command line that must succeed, and returns its output. */

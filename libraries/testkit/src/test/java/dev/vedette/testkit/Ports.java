@@ -3,9 +3,11 @@ package dev.vedette.testkit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Ports for servers that have to be told one. Where a server can choose by itself, port 0 is better.
@@ -18,7 +20,34 @@ public final class Ports {
 
     private static final List<Socket> RESERVED = new ArrayList<>();
 
+    /** Below the ephemeral ports, and above those that the demo and {@code FamilyPlan.onFreePorts} choose. */
+    private static final int RANGES_START = 30_000;
+
+    private static final int RANGES_END = 32_768;
+
+    private static int nextRange = RANGES_START;
+
     private Ports() {}
+
+    /** Returns the first of {@code count} consecutive free ports, which no other caller in this JVM gets. */
+    public static synchronized int range(int count) {
+        while (nextRange + count <= RANGES_END) {
+            int first = nextRange;
+            nextRange += count;
+            if (IntStream.range(first, first + count).allMatch(Ports::isFree)) {
+                return first;
+            }
+        }
+        throw new IllegalStateException("No range of " + count + " ports is free");
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket _ = new ServerSocket(port)) {
+            return true;
+        } catch (IOException taken) {
+            return false;
+        }
+    }
 
     /** A port of its own for each caller. */
     public static synchronized int reserve() {

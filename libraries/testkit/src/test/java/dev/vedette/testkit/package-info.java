@@ -1,9 +1,10 @@
 /**
- * What tests of all modules share. {@link dev.vedette.testkit.Eventually} waits, and says in a failure what it waited
- * for and what was there instead; {@link dev.vedette.testkit.Ports} gives ports that nobody else takes.
+ * The test kit. {@link dev.vedette.testkit.Program} runs processes, {@link dev.vedette.testkit.Node} and {@link
+ * dev.vedette.testkit.Servers} run Vedette's or Redis's servers, {@link dev.vedette.testkit.TestClient} sends commands, and
+ * {@link dev.vedette.testkit.Eventually} waits.
  *
- * <p>Tests must hold on a machine that is busy with other things: wait for the very thing that the next line needs, not for
- * something that usually comes later, and leave the limit to {@code Eventually}, unless the time itself is tested.
+ * <p>Tests must pass on a busy machine. Wait for the exact condition that the next step needs, and leave the timeout to
+ * {@code Eventually} unless the duration itself is under test.
  */
 @NullMarked
 package dev.vedette.testkit;

@@ -3,6 +3,7 @@ package dev.vedette.wire.rdb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespFormatException;
@@ -102,12 +103,7 @@ class RdbRedisIT {
                     .read(new Transcriber(new RdbWriter(ours::write, compression, compression)));
             Files.write(second.resolve("dump.rdb"), ours.toByteArray());
 
-            Process check = new ProcessBuilder(
-                            "redis-check-rdb", second.resolve("dump.rdb").toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String verdict = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertEquals(0, check.waitFor(), verdict);
+            Program.of("redis-check-rdb", second.resolve("dump.rdb")).output();
 
             try (RealRedis reader = RealRedis.start(second, options)) {
                 assertEquals(writer.text("DEBUG", "DIGEST"), reader.text("DEBUG", "DIGEST"));

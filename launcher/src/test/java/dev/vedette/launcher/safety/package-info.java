@@ -1,5 +1,0 @@
-/** Operator actions and disk trouble that must never lose or change data silently. */
-@NullMarked
-package dev.vedette.launcher.safety;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Clients must not be able to tell whether their sockets are on I/O threads. */
-@NullMarked
-package dev.vedette.launcher.threads;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,149 @@
+package dev.vedette.system.clients;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.TestClient;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** All libraries at once write through a failover of one family, and go on by themselves. */
+@Isolated("some seconds without an answer count as a failure here")
+class ClientsFailoverIT {
+
+    private static final int SOME_WRITES = 50;
+
+    /** Connects a library through these sentinels. */
+    private interface Connecting {
+        Library to(Sentinels sentinels) throws Exception;
+    }
+
+    private static Map<String, Connecting> libraries(boolean encrypted) {
+        Map<String, Connecting> all = new LinkedHashMap<>();
+        all.put("Jedis-pool-RESP2", JedisLibrary::resp2);
+        all.put("Jedis-client-RESP3", JedisLibrary::resp3);
+        all.put("Lettuce-RESP3", LettuceLibrary::resp3);
+        all.put("Lettuce-replicas-RESP2", LettuceLibrary::resp2WithReplicas);
+        if (!encrypted) {
+            all.put("Vert.x-pool", sentinels -> VertxLibrary.pooled(sentinels.ports()));
+            all.put("Vert.x-kept", sentinels -> VertxLibrary.kept(sentinels.ports()));
+        }
+        all.put("ioredis-RESP3", IoredisLibrary::resp3);
+        all.put("ioredis-RESP2", IoredisLibrary::resp2);
+        return all;
+    }
+
+    @TempDir
+    Path home;
+
+    private final List<WritingLibrary> writing = new ArrayList<>();
+
+    @SuppressWarnings("NullAway.Init")
+    private GuardedFamily family;
+
+    private void start(boolean encrypted) throws Exception {
+        family = GuardedFamily.start(
+                home, encrypted ? Certificates.in(home.resolve("certificates")).issue("node") : null);
+        for (Map.Entry<String, Connecting> each : libraries(encrypted).entrySet()) {
+            writing.add(new WritingLibrary(each.getKey(), each.getValue().to(family.sentinels())));
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        writing.forEach(WritingLibrary::close);
+        family.close();
+    }
+
+    @ParameterizedTest(name = "TLS: {0}")
+    @ValueSource(booleans = {false, true})
+    void theMasterIsKilled(boolean encrypted) throws Exception {
+        start(encrypted);
+        startWriting();
+        family.first().signal("KILL");
+        Node master = family.awaitNewMaster();
+        writing.forEach(WritingLibrary::mark);
+        seeWritesGoOn(master);
+        ofEach(each -> assertHolds(master, each, each.acknowledgedAfterMark()));
+    }
+
+    @Test
+    void theMasterHandsOver() throws Exception {
+        start(false);
+        startWriting();
+        family.handOver();
+        Node master = family.awaitNewMaster();
+        seeWritesGoOn(master);
+        ofEach(each -> assertHolds(master, each, each.acknowledged()));
+    }
+
+    private void startWriting() throws Exception {
+        for (WritingLibrary each : writing) {
+            each.start();
+            assertEquals(
+                    Integer.toString(family.announcedPort(family.first())),
+                    each.library().masterFieldAtSentinel("port"));
+        }
+        ofEach(each -> each.awaitMore(SOME_WRITES));
+        for (WritingLibrary each : writing) {
+            hears(family.first(), each, "before");
+        }
+    }
+
+    /** Every library writes to the new master, hears it, and was told by a sentinel; then the writing ends. */
+    private void seeWritesGoOn(Node master) throws Exception {
+        String told = GuardedFamily.MASTER + " 127.0.0.1 " + family.announcedPort(family.first()) + " 127.0.0.1 "
+                + family.announcedPort(master);
+        ofEach(each -> {
+            each.awaitMore(SOME_WRITES);
+            hears(master, each, "after");
+            Eventually.equal("what a sentinel told " + each, Set.of(told), each::heardFromSentinel);
+        });
+        for (WritingLibrary each : writing) {
+            each.stop();
+        }
+        for (Node node : family.nodes()) {
+            assertEquals("", node.standardError(), node.toString());
+        }
+    }
+
+    /** What is published arrives; over and over, since a subscription is renewed after the connection. */
+    private static void hears(Node master, WritingLibrary each, String text) {
+        Eventually.match(
+                each + " hears '" + text + "'",
+                () -> {
+                    TestClient.text(master.port(), "PUBLISH", each.channel(), text);
+                    return each.heard();
+                },
+                heard -> heard.contains(text));
+    }
+
+    private static void assertHolds(Node master, WritingLibrary each, Set<Long> numbers) {
+        Set<Long> missing = new TreeSet<>(numbers);
+        TestClient.list(master.port(), "SMEMBERS", each.key()).stream()
+                .map(Long::valueOf)
+                .forEach(missing::remove);
+        assertEquals(Set.of(), missing, each.toString());
+        assertTrue(numbers.size() >= SOME_WRITES, each.toString());
+    }
+
+    private void ofEach(Consumer<WritingLibrary> claim) {
+        assertAll(writing.stream().map(each -> () -> claim.accept(each)));
+    }
+}

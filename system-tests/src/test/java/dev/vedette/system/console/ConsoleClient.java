@@ -1,0 +1,97 @@
+package dev.vedette.system.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.console.ConsoleVerticle;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Node;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A console in this process, and a client of its HTTP API. Bodies are given as alternating names and values. */
+final class ConsoleClient implements AutoCloseable {
+
+    private final Vertx vertx = Vertx.vertx();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final ConsoleVerticle console;
+
+    private ConsoleClient(ConsoleOptions options) {
+        console = new ConsoleVerticle(
+                options.withPort(0).withPollMillis(100).withSilentAfterMillis(30_000), System.getLogger("console"));
+        vertx.deployVerticle(console).await();
+    }
+
+    /** Returns once all nodes have reported. */
+    static ConsoleClient start(ConsoleOptions options) {
+        ConsoleClient client = new ConsoleClient(options);
+        Eventually.match(
+                "all nodes have reported",
+                () -> rows(client.get("state"), "nodes"),
+                nodes -> nodes.stream().allMatch(node -> node.getLong("seen") > 0));
+        return client;
+    }
+
+    static String id(Node node) {
+        return "127.0.0.1:" + node.port();
+    }
+
+    static List<JsonObject> rows(JsonObject answer, String name) {
+        return answer.getJsonArray(name).stream().map(JsonObject.class::cast).toList();
+    }
+
+    static List<String> column(JsonObject answer, String name, String field) {
+        return rows(answer, name).stream().map(row -> row.getString(field)).toList();
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + console.port() + "/";
+    }
+
+    JsonObject get(String path) throws Exception {
+        return new JsonObject(http.send(
+                        HttpRequest.newBuilder(URI.create(url() + "api/" + path))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .body());
+    }
+
+    /** Returns as soon as the head of the response is there. */
+    HttpResponse<Stream<String>> open(String path, Node node, Object... fields) throws Exception {
+        JsonObject body = JsonObject.of("node", id(node));
+        for (int i = 0; i < fields.length; i += 2) {
+            body.put((String) fields[i], fields[i + 1]);
+        }
+        return http.send(
+                HttpRequest.newBuilder(URI.create(url() + "api/" + path))
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(body.encode()))
+                        .build(),
+                HttpResponse.BodyHandlers.ofLines());
+    }
+
+    JsonObject expect(int status, String path, Node node, Object... fields) throws Exception {
+        HttpResponse<Stream<String>> response = open(path, node, fields);
+        String body = response.body().collect(Collectors.joining());
+        assertEquals(status, response.statusCode(), path + ": " + body);
+        return new JsonObject(body);
+    }
+
+    JsonObject post(String path, Node node, Object... fields) throws Exception {
+        return expect(200, path, node, fields);
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+        vertx.close().await();
+    }
+}

@@ -1,0 +1,257 @@
+package dev.vedette.system.console;
+
+import static dev.vedette.system.console.ConsoleClient.column;
+import static dev.vedette.system.console.ConsoleClient.id;
+import static dev.vedette.system.console.ConsoleClient.rows;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.console.ConsoleOptions;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.TestClient;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The routes for keys, traffic and configuration, against Vedette and against Redis. */
+@ParameterizedClass
+@EnumSource(Maker.class)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@SuppressWarnings("NullAway.Init") // JUnit runs start() first.
+class NodeApiIT {
+
+    private static final String PASSWORD = "open-sesame";
+
+    private static Node node;
+    private static TestClient client;
+    private static ConsoleOptions options;
+    private static ConsoleClient console;
+
+    @Parameter
+    Maker maker;
+
+    @BeforeParameterizedClassInvocation
+    static void start(Maker maker, @TempDir Path home) throws Exception {
+        node = Node.server(maker, home, "requirepass " + PASSWORD, "slowlog-log-slower-than 0");
+        client = node.connect();
+        client.text("AUTH", PASSWORD);
+        options = new ConsoleOptions().withNodes(List.of(id(node))).withNodeLogin("", PASSWORD);
+        console = ConsoleClient.start(options);
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() throws Exception {
+        console.close();
+        client.close();
+        node.close();
+    }
+
+    @BeforeEach
+    void empty() throws Exception {
+        client.text("FLUSHALL");
+    }
+
+    private static List<JsonObject> allPages(String key) throws Exception {
+        List<JsonObject> all = new ArrayList<>();
+        String cursor = "";
+        do {
+            JsonObject page = console.post("keys/value", node, "key", key, "cursor", cursor);
+            assertTrue(rows(page, "rows").size() < 100);
+            all.addAll(rows(page, "rows"));
+            cursor = page.getString("next");
+        } while (!cursor.isEmpty());
+        return all;
+    }
+
+    private static void edit(int status, String action, String type, JsonObject row, String value) throws Exception {
+        console.expect(
+                status,
+                "keys/edit",
+                node,
+                "action",
+                action,
+                "type",
+                type,
+                "key",
+                "k",
+                "name",
+                row.getString("name"),
+                "digest",
+                row.getString("digest", ""),
+                "value",
+                value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"string", "list", "hash", "set", "zset"})
+    void anEditKeepsTheExpiryAndNeverOverwritesWhatWasNotSeen(String type) throws Exception {
+        edit(200, "create", type, JsonObject.of("name", "\\xff"), "0.1");
+        edit(409, "create", type, JsonObject.of("name", "other"), "2");
+        console.post("keys/edit", node, "action", "expire", "key", "k", "seconds", 5000);
+        JsonObject seen = allPages("k").getFirst();
+
+        edit(200, "replace", type, seen, "22");
+        edit(409, "replace", type, seen, "33");
+
+        assertEquals(
+                List.of("22"),
+                allPages("k").stream()
+                        .map(row -> row.getString(type.equals("set") ? "name" : "value"))
+                        .toList());
+        assertTrue(Long.parseLong(client.text("TTL", "k")) > 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "list | 'RPUSH', 'k', i % 2",
+                "hash | 'HSET', 'k', i, i",
+                "set | 'SADD', 'k', 'm' .. i",
+                "zset | 'ZADD', 'k', i, i",
+                "stream | 'XADD', 'k', '*', 'n', i"
+            })
+    void aLargeCollectionIsReadInPagesAndLosesOnlyWhatIsRemoved(String type, String add) throws Exception {
+        client.text("EVAL", "for i = 1, 600 do redis.call(" + add + ") end return 1", "0");
+        List<JsonObject> before = allPages("k");
+        assertEquals(600, before.stream().distinct().count());
+
+        edit(200, "remove", type, before.removeLast(), "");
+
+        assertEquals(Set.copyOf(before), Set.copyOf(allPages("k")));
+    }
+
+    @Test
+    void onePageOfALargeBinaryStringIsEdited() throws Exception {
+        byte[] bytes = new byte[100_000];
+        new Random(1).nextBytes(bytes);
+        client.call(ByteText.bytes("SET"), ByteText.bytes("k"), bytes);
+        JsonObject second = allPages("k").get(1);
+
+        edit(200, "replace", "string", second, second.getString("value"));
+        edit(200, "replace", "string", second, second.getString("value") + "\\x00!");
+
+        assertEquals(
+                new StringBuilder(ByteText.of(bytes)).insert(65536, "\0!").toString(),
+                client.call("GET", "k").byteText());
+    }
+
+    @Test
+    void aPrefixIsNoPatternAndStaysInItsDatabase() throws Exception {
+        for (String key : List.of("a*[\\:\\xff", "a*[\\:b:1", "a*[\\:b:2", "ab[:c")) {
+            console.post(
+                    "keys/edit", node, "db", 3, "action", "create", "type", "stream", "key", key, "value", "a = 1");
+        }
+        JsonObject found = console.post("keys/browse", node, "db", 3, "prefix", "a*[\\:");
+
+        assertEquals(List.of("a*[\\:\\xff"), column(found, "keys", "key"));
+        assertEquals(List.of(JsonObject.of("name", "a*[\\:b:", "keys", 2)), rows(found, "prefixes"));
+        assertEquals("0", client.text("DBSIZE"));
+        assertTrue(console.get("audit").encode().contains(id(node) + "/3"));
+    }
+
+    @Test
+    void badRequestsAreRefusedAndChangeNothing() throws Exception {
+        client.text("MSET", "", "kept", "k", "kept");
+        console.expect(400, "keys/edit", node, "action", "delete");
+        console.expect(400, "keys/edit", node, "action", "expire", "key", "k", "seconds", 0);
+        console.expect(409, "keys/edit", node, "action", "rename", "key", "k", "name", "");
+        console.expect(409, "keys/edit", node, "action", "delete", "key", "k", "db", 99);
+        console.expect(400, "keys/value", node, "key", "k", "cursor", "-1");
+        console.expect(404, "keys/value", node, "key", "missing");
+        console.expect(404, "keys/browse", node, "node", "nobody");
+        console.expect(400, "traffic/monitor", node, "seconds", 61);
+        assertEquals("2", client.text("DBSIZE"));
+    }
+
+    @Test
+    void monitorTakesLongCommandsAndStopsAtItsLimit() throws Exception {
+        try (Stream<String> body = console.open("traffic/monitor", node, "seconds", 60, "filter", "needle")
+                .body()) {
+            client.text("SET", "needle", "x".repeat(200_000));
+            client.text("EVAL", "for i = 1, 3000 do redis.call('INCR', 'needles') end return 1", "0");
+            List<JsonObject> lines =
+                    body.filter(line -> !line.isEmpty()).map(JsonObject::new).toList();
+
+            assertEquals("SET needle " + "x".repeat(160) + "…", lines.getFirst().getString("text"));
+            assertEquals(List.of(JsonObject.of("end", "full")), lines.subList(2000, lines.size()));
+        }
+    }
+
+    @Test
+    void aSubscriptionEndsWithTheBrowser() throws Exception {
+        Stream<String> body = console.open("traffic/subscribe", node, "seconds", 60, "pattern", "*")
+                .body();
+        assertEquals("1", client.text("PUBSUB", "NUMPAT"));
+        body.close();
+        Eventually.holds(
+                Duration.ofSeconds(45),
+                "it ends before its time",
+                () -> assertEquals("0", client.text("PUBSUB", "NUMPAT")));
+    }
+
+    /** Keeps the console's defaults.properties true. */
+    @Test
+    void onlyWhatWasConfiguredDiffersFromTheDefaults() throws Exception {
+        JsonObject config = console.post("node/config", node);
+
+        assertEquals(
+                List.of("bind", "port", "requirepass", "slowlog-log-slower-than"),
+                rows(config, "settings").stream()
+                        .filter(row -> row.getBoolean("changed"))
+                        .map(row -> row.getString("name"))
+                        // Tests turn the warm-up off, and the limit on open files may lower maxclients.
+                        .filter(name -> !name.equals("warm-up") && !name.equals("maxclients"))
+                        .toList());
+        assertFalse(config.encode().contains(PASSWORD));
+    }
+
+    @Test
+    void aReadOnlyConsoleChangesNothingAndNamesNoKey() throws Exception {
+        client.text("SET", "private:key", "private value");
+        try (ConsoleClient viewer = ConsoleClient.start(options.withReadOnly(true))) {
+            assertTrue(console.post("node/slowlog", node).encode().contains("private"));
+            assertFalse(viewer.post("node/slowlog", node).encode().contains("private"));
+            JsonObject usage = viewer.post("keys/usage", node);
+            assertEquals(List.of("string"), column(usage, "types", "name"));
+            assertFalse(usage.encode().contains("private"));
+            for (String path : List.of(
+                    "node/clients/kill",
+                    "operations/rehearse",
+                    "operations/run",
+                    "keys/usage",
+                    "keys/browse",
+                    "keys/value",
+                    "keys/edit",
+                    "keys/hottest",
+                    "traffic/monitor",
+                    "traffic/subscribe",
+                    "traffic/publish")) {
+                viewer.expect(403, path, node, "prefix", "p");
+            }
+        }
+    }
+}

@@ -1,0 +1,265 @@
+package dev.vedette.system.interop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What monitoring reads: after the same commands each figure of INFO, MEMORY STATS and CLIENT LIST is of the same kind as a
+ * redis-server's and, unless it is listed below, the same or of the same size, so that an alarm made for Redis stays silent.
+ */
+class FiguresRedisIT {
+
+    /** How a value is written. What reads one kind may fail at another. */
+    private enum Kind {
+        WHOLE("-?\\d+"),
+        DECIMAL("-?\\d+\\.\\d+"),
+        PERCENT("\\d+\\.\\d+%"),
+        BYTES_FOR_PEOPLE("\\d+(\\.\\d+)?[BKMGT]"),
+        HEXADECIMAL("[0-9a-f]{15,}"),
+        WORDS(".*");
+
+        private final Pattern pattern;
+
+        Kind(String pattern) {
+            this.pattern = Pattern.compile(pattern);
+        }
+
+        static Kind of(String value) {
+            return Arrays.stream(values())
+                    .filter(kind -> kind.pattern.matcher(value).matches())
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    /** Measured, so never quite the same: the larger may be so many times the smaller. */
+    private static final double TIMES_MAX = 4;
+
+    private static final Pattern MEASURED = Pattern.compile(
+            "used_memory(_(human|peak|peak_human|peak_perc|overhead|startup|dataset|dataset_perc|lua|lua_human|vm_.*))?"
+                    + "|used_memory_scripts_eval|lua\\.caches|mem_fragmentation_ratio|rss_overhead_ratio"
+                    + "|mem_replication_backlog|mem_total_replication_buffers|replication\\.backlog"
+                    + "|(peak|total|startup)\\.allocated|overhead\\.total|keys\\.bytes-per-key|dataset\\..*|peak\\.percentage"
+                    + "|.*\\.ratio|fragmentation|lru_clock|server_time_usec|rdb_last_save_time|db0\\.avg_ttl");
+
+    /** Figures of one process and no other, times of a machine that may be busy, and what is known to differ. */
+    private static final Pattern ONLY_OF_THE_SAME_KIND =
+            Pattern.compile("redis_version|redis_build_id|multiplexing_api|atomicvar_api"
+                    + "|gcc_version|process_id|run_id|tcp_port|executable|config_file|uptime_in_seconds|mem_allocator|master_replid"
+                    + "|id|addr|laddr|fd|age|idle"
+                    + "|.*_cpu_.*|.*usec.*|latency_percentiles.*|instantaneous_.*|total_reads_processed|total_writes_processed"
+                    // The Java runtime takes some 100 MB for itself.
+                    + "|used_memory_rss(_human)?|allocator[._-].*|allocator-.*|rss[_-]overhead[._-]bytes|(mem_)?fragmentation[._]bytes"
+                    // Tables of the databases are smaller here.
+                    + "|db\\.0\\.overhead\\.hashtable\\..*"
+                    // Clients share the arrays for their requests and replies.
+                    + "|mem_clients_normal|clients\\.normal|client_recent_max_.*|qbuf-free|rbs|rbp|tot-mem|reply_buffer_.*"
+                    // How often the test asks, and a replica tells how far it is; a new replica here does not ask for a
+                    // part.
+                    + "|total_connections_received|total_commands_processed|total_net_.*|cmdstat_(info|ping|psync|replconf)\\..*"
+                    + "|slave0\\.(port|offset|lag)|master_port|master_last_io_seconds_ago|.*repl_offset|repl_backlog_histlen"
+                    + "|sync_partial_err"
+                    // A full synchronization forks there.
+                    + "|rdb_last_bgsave_time_sec|rdb_last_cow_size|total_forks"
+                    // What a replica has not been sent yet is in the backlog, which counts as the replica's there.
+                    + "|oll|omem"
+                    // Empty tables count there.
+                    + "|used_memory_(functions|scripts|scripts_human)|functions\\.caches");
+
+    private static final List<String> OURS = List.of(
+            "server_name",
+            "vedette_version",
+            "vertx_version",
+            "java_version",
+            "warm_up",
+            "mem_replication_retained",
+            "slowlog_length",
+            "slowlog_last_id",
+            "slowlog_last_usec");
+
+    @TempDir
+    Path folder;
+
+    /** A server that has counted nothing yet: the test may have asked it while it was loading, which is an error. */
+    private static Node start(Servers servers, Maker maker, String... config) throws IOException {
+        String[] withOneThread = Arrays.copyOf(config, config.length + 1);
+        withOneThread[config.length] = "io-threads 1";
+        Node node = servers.start(maker, withOneThread);
+        try (TestClient client = node.connect()) {
+            client.text("CONFIG", "RESETSTAT");
+        }
+        return node;
+    }
+
+    private static void use(TestClient client) throws IOException {
+        client.text("DEBUG", "POPULATE", "100000", "key", "100");
+        client.text("SET", "session", "x", "EX", "1000");
+        client.text("RPUSH", "list", "a", "b", "c");
+        client.text("GET", "session");
+        client.text("GET", "nothing");
+        client.call("INCR", "list");
+        client.call("NOSUCHCOMMAND");
+        client.text("EVAL", "return redis.call('LLEN', KEYS[1])", "1", "list");
+        client.text("CLIENT", "SETNAME", "monitoring");
+        client.text("SAVE");
+    }
+
+    /** Compares what both say; what the real one does not have must be ours alone. */
+    private static void compare(Map<String, String> redis, Map<String, String> ours) {
+        Map<String, String> wrong = new TreeMap<>();
+        redis.forEach((name, expected) -> {
+            String actual = ours.get(name);
+            if (actual == null || !isAlike(name, expected, actual)) {
+                wrong.put(name, expected + " there, " + actual + " here");
+            }
+        });
+        ours.forEach((name, actual) -> {
+            if (!redis.containsKey(name) && !OURS.contains(name)) {
+                wrong.put(name, "only here");
+            }
+        });
+        assertEquals(Map.of(), wrong);
+    }
+
+    private static boolean isAlike(String name, String expected, String actual) {
+        if (expected.equals(actual)) {
+            return true;
+        }
+        if (Kind.of(expected) != Kind.of(actual)) {
+            return false;
+        }
+        if (ONLY_OF_THE_SAME_KIND.matcher(name).matches()) {
+            return true;
+        }
+        return MEASURED.matcher(name).matches() && areOfOneSize(number(expected), number(actual));
+    }
+
+    private static boolean areOfOneSize(double a, double b) {
+        return Math.max(a, b) <= TIMES_MAX * Math.min(a, b);
+    }
+
+    private static double number(String value) {
+        String digits = value.replaceAll("[BKMGT%]$", "");
+        int power = Math.max(0, "BKMGT".indexOf(value.charAt(value.length() - 1)));
+        return Double.parseDouble(digits) * Math.pow(1024, power);
+    }
+
+    /** Fields; those that hold several ({@code db0:keys=1,expires=0}) one by one. */
+    private static Map<String, String> info(TestClient client, String section) throws IOException {
+        Map<String, String> fields = new LinkedHashMap<>();
+        client.info(section).forEach((name, value) -> {
+            if (value.contains("=")) {
+                for (String part : value.split(",", -1)) {
+                    String[] pair = part.split("=", 2);
+                    fields.put(name + "." + pair[0], pair[1]);
+                }
+            } else {
+                fields.put(name, value);
+            }
+        });
+        return fields;
+    }
+
+    private static void flatten(String prefix, Reply map, Map<String, String> fields) {
+        List<Reply> parts = map.elements();
+        for (int i = 0; i < parts.size(); i += 2) {
+            String name = prefix + parts.get(i).text();
+            switch (parts.get(i + 1)) {
+                case Reply.Int(long number) -> fields.put(name, String.valueOf(number));
+                case Reply.Double(double number) -> fields.put(name, String.valueOf(number));
+                case Reply.Map inner -> flatten(name + ".", inner, fields);
+                case Reply other -> fields.put(name, String.valueOf(other));
+            }
+        }
+    }
+
+    private static Map<String, String> memory(TestClient client) throws IOException {
+        Map<String, String> fields = new LinkedHashMap<>();
+        client.call("HELLO", "3");
+        flatten("", client.call("MEMORY", "STATS"), fields);
+        client.call("HELLO", "2");
+        return fields;
+    }
+
+    /** The only client of that type. */
+    private static Map<String, String> client(TestClient client, String type) throws IOException {
+        Map<String, String> fields = new LinkedHashMap<>();
+        for (String pair : client.text("CLIENT", "LIST", "TYPE", type).strip().split(" ", -1)) {
+            fields.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
+        }
+        return fields;
+    }
+
+    @Test
+    void areThoseOfARedisServer() throws Exception {
+        try (Servers servers = new Servers(folder)) {
+            Node redis = start(servers, Maker.REDIS);
+            Node ours = start(servers, Maker.VEDETTE, "warm-up no");
+            try (TestClient there = redis.connect();
+                    TestClient here = ours.connect()) {
+                use(there);
+                use(here);
+                compare(info(there, "everything"), info(here, "everything"));
+                compare(memory(there), memory(here));
+                compare(client(there, "normal"), client(here, "normal"));
+            }
+        }
+    }
+
+    @Test
+    void areThoseOfAMasterAndItsReplica() throws Exception {
+        try (Servers servers = new Servers(folder)) {
+            Node redis = start(servers, Maker.REDIS);
+            Node ours = start(servers, Maker.VEDETTE, "warm-up no");
+            Node redisReplica = start(servers, Maker.REDIS);
+            Node ourReplica = start(servers, Maker.VEDETTE, "warm-up no");
+            redisReplica.follow(redis);
+            ourReplica.follow(ours);
+            redisReplica.awaitUp();
+            ourReplica.awaitUp();
+            try (TestClient there = redis.connect();
+                    TestClient here = ours.connect();
+                    TestClient thereBehind = redisReplica.connect();
+                    TestClient hereBehind = ourReplica.connect()) {
+                use(there);
+                use(here);
+                redisReplica.awaitSynced(redis);
+                ourReplica.awaitSynced(ours);
+                for (TestClient master : List.of(there, here)) {
+                    Eventually.holds(
+                            "the connection that asked for the offset has left",
+                            () -> assertEquals("1", info(master, "clients").get("connected_clients")));
+                }
+                compare(info(there, "everything"), info(here, "everything"));
+                for (String section : List.of("replication", "persistence")) {
+                    compare(info(thereBehind, section), info(hereBehind, section));
+                }
+                compare(memory(there), memory(here));
+                for (TestClient master : List.of(there, here)) {
+                    Eventually.equal(
+                            "the replica's last command",
+                            "replconf",
+                            () -> String.valueOf(client(master, "replica").get("cmd")));
+                }
+                compare(client(there, "replica"), client(here, "replica"));
+                compare(client(thereBehind, "master"), client(hereBehind, "master"));
+            }
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package dev.vedette.system.interop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a replica does that Redis's does not: it saves what a full sync would lose, and has fewer of them. */
+@Execution(ExecutionMode.CONCURRENT)
+class HistoriesPartIT {
+
+    @AutoClose
+    private final Servers servers;
+
+    HistoriesPartIT(@TempDir Path folder) {
+        servers = new Servers(folder);
+    }
+
+    /** The writes of an old master after the promotion of another, to a new master of either make. */
+    @ParameterizedTest
+    @EnumSource(Maker.class)
+    void anOldMasterSavesWhatNobodyElseHas(Maker newMaker) throws Exception {
+        Node old = servers.start(Maker.VEDETTE);
+        Node promoted = servers.start(newMaker);
+        promoted.follow(old);
+        promoted.awaitUp();
+        try (TestClient client = old.connect()) {
+            client.text("SELECT", "3");
+            client.text("SET", "before", "both have it");
+            promoted.awaitSynced(old);
+            try (TestClient other = promoted.connect()) {
+                other.text("REPLICAOF", "NO", "ONE");
+                other.text("SET", "after", "only the new master has it");
+            }
+            old.awaitInfo("replication", "connected_slaves", "0");
+            for (int i = 0; i < 20; i++) {
+                client.text("SET", "lost" + i, "v" + i);
+            }
+            client.text("SELECT", "0");
+            client.text("INCR", "counter");
+        }
+        old.follow(promoted);
+        old.awaitSynced(promoted);
+        assertEquals("21", old.info("replication", "lost_writes"));
+        assertEquals("1", old.info("replication", "lost_writes_files"));
+        String name = old.info("replication", "lost_writes_last_file");
+        old.awaitLog("21 writes that the new master does not have");
+        try (TestClient client = old.connect()) {
+            assertEquals("only the new master has it", client.text("GET", "after"));
+        }
+        byte[] saved = Files.readAllBytes(old.file(name));
+        try (TestClient client = promoted.connect()) {
+            client.write(saved);
+            for (int i = 0; i < 23; i++) {
+                assertTrue(!client.read().isError());
+            }
+            client.text("SELECT", "3");
+            assertEquals("v19", client.text("GET", "lost19"));
+            assertEquals("both have it", client.text("GET", "before"));
+            client.text("SELECT", "0");
+            assertEquals("1", client.text("GET", "counter"));
+        }
+    }
+
+    @Test
+    void aMasterWithoutWritesOfItsOwnLeavesNoFile() throws Exception {
+        Node old = servers.start(Maker.VEDETTE);
+        Node promoted = servers.start(Maker.VEDETTE);
+        promoted.follow(old);
+        try (TestClient client = old.connect()) {
+            client.text("SET", "k", "v");
+        }
+        promoted.awaitSynced(old);
+        try (TestClient client = promoted.connect()) {
+            client.text("REPLICAOF", "NO", "ONE");
+        }
+        old.follow(promoted);
+        old.awaitSynced(promoted);
+        try (Stream<Path> files = Files.list(old.file("."))) {
+            assertTrue(files.noneMatch(file -> file.getFileName().toString().startsWith("lost-writes")));
+        }
+    }
+
+    @Test
+    void aReplicaWithDataRefusesAMasterThatComesBackEmpty() throws Exception {
+        Node master = servers.start(Maker.REDIS);
+        Node replica = servers.start(Maker.VEDETTE, "replica-refuse-empty-master yes");
+        replica.follow(master);
+        replica.awaitUp();
+        try (TestClient client = master.connect()) {
+            client.text("SET", "k", "v");
+        }
+        replica.awaitSynced(master);
+        master.signal("KILL");
+        master.start();
+        master.awaitServing();
+        try (TestClient client = master.connect()) {
+            client.text("SET", "early", "bird");
+        }
+        replica.awaitLog("Full resync refused: the master 127.0.0.1:" + master.port() + " is empty");
+        try (TestClient client = replica.connect()) {
+            assertEquals("v", client.text("GET", "k"));
+            assertEquals("down", client.info("replication", "master_link_status"));
+            client.text("CONFIG", "SET", "replica-refuse-empty-master", "no");
+        }
+        replica.awaitUp();
+        try (TestClient client = replica.connect()) {
+            assertEquals("1", client.text("DBSIZE"));
+        }
+    }
+
+    /** Three megabytes come while a replica is away; the backlog is of one. */
+    @ParameterizedTest
+    @EnumSource(Maker.class)
+    void aReplicaThatWasAwayGoesOnWhereItWas(Maker maker) throws Exception {
+        Node master = servers.start(Maker.VEDETTE);
+        Node replica = servers.start(maker);
+        replica.follow(master);
+        replica.awaitUp();
+        int fulls = Integer.parseInt(master.info("stats", "sync_full"));
+        cutAndWrite(master, replica);
+        assertEquals(fulls, Integer.parseInt(master.info("stats", "sync_full")));
+        assertEquals("1", master.info("stats", "sync_partial_ok"));
+        try (TestClient client = master.connect()) {
+            // Whoever chooses a size gets it.
+            client.text("CONFIG", "SET", "repl-backlog-size", "512kb");
+        }
+        cutAndWrite(master, replica);
+        assertEquals(fulls + 1, Integer.parseInt(master.info("stats", "sync_full")));
+    }
+
+    private static void cutAndWrite(Node master, Node replica) throws IOException {
+        try (TestClient away = replica.connect();
+                TestClient client = master.connect()) {
+            // To a port where nobody listens: it keeps its place in the stream.
+            away.text("REPLICAOF", "127.0.0.1", "1");
+            master.awaitInfo("replication", "connected_slaves", "0");
+            String value = "x".repeat(30_000);
+            for (int i = 0; i < 100; i++) {
+                client.text("SET", "k" + i, value);
+            }
+        }
+        replica.follow(master);
+        replica.awaitSynced(master);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.vedette.system.interop;
+
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Writes to a node without a pause, on a thread of its own, until it is closed. */
+final class Writer implements AutoCloseable {
+
+    private static final int BATCH = 32;
+    /** So much that replicas keep up on a slow machine, and the test sees many moments of the transfer. */
+    private static final int PAUSE_MILLIS = 2;
+
+    private final TestClient client;
+    private final Load load;
+    private final Thread thread = new Thread(this::run, "writer");
+    private final AtomicLong written = new AtomicLong();
+    private volatile boolean stopping;
+    private volatile @Nullable Throwable failure;
+
+    Writer(Node node, long seed) throws IOException {
+        client = node.connect();
+        load = new Load(seed);
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            while (!stopping) {
+                List<byte[][]> batch = new ArrayList<>();
+                while (batch.size() < BATCH) {
+                    batch.addAll(load.next());
+                }
+                send(client, batch);
+                written.addAndGet(batch.size());
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        } catch (Exception | AssertionError e) {
+            failure = e;
+        }
+    }
+
+    /** Sends commands at once; none may be answered by an error. */
+    static void send(TestClient client, List<byte[][]> commands) throws IOException {
+        for (byte[][] command : commands) {
+            client.send(command);
+        }
+        read(client, commands);
+    }
+
+    /** Reads the answers to commands that were sent; none may be an error. */
+    static void read(TestClient client, List<byte[][]> commands) throws IOException {
+        for (byte[][] command : commands) {
+            Reply reply = client.read();
+            if (reply.isError()) {
+                throw new AssertionError(
+                        new String(command[0], java.nio.charset.StandardCharsets.US_ASCII) + ": " + reply.text());
+            }
+            for (Reply inside : reply.elements()) {
+                if (inside.isError()) {
+                    throw new AssertionError("in a transaction: " + inside.text());
+                }
+            }
+        }
+    }
+
+    /** Waits until so many more commands were written. */
+    void awaitWritten(int commands) {
+        long until = written.get() + commands;
+        Eventually.match(until + " commands are written", written::get, now -> failure != null || now >= until);
+        check();
+    }
+
+    private void check() {
+        Throwable failed = failure;
+        if (failed != null) {
+            throw new AssertionError("writing failed: " + failed.getMessage(), failed);
+        }
+    }
+
+    /** Ends the writing; fails if a write failed. */
+    void stop() throws InterruptedException {
+        stopping = true;
+        thread.join();
+        check();
+    }
+
+    @Override
+    public void close() throws IOException {
+        stopping = true;
+        client.close();
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests that each security restriction refuses the forbidden case, on processes that the tests start. */
+@NullMarked
+package dev.vedette.system.security;
+
+import org.jspecify.annotations.NullMarked;

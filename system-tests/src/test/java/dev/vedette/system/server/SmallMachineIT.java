@@ -1,0 +1,168 @@
+package dev.vedette.system.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.RunningProgram;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A server on a machine of 512 MB, which clients and data try to fill: it goes on serving the others. */
+class SmallMachineIT {
+
+    private static final int PATIENCE_MILLIS = 10_000;
+    private static final String PONG = "+PONG\r\n";
+
+    @TempDir
+    Path directory;
+
+    private RunningProgram server;
+    private int port;
+    private final List<Socket> greedy = new ArrayList<>();
+
+    @BeforeEach
+    void start() throws IOException {
+        port = Ports.reserve();
+        server = Program.bin("vedette-server", "--port", Integer.toString(port), "--save", "", "--warm-up", "no")
+                .javaOptions("-XX:MaxRAM=512m")
+                .in(directory)
+                .start();
+        server.awaitPong(port);
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        for (Socket socket : greedy) {
+            socket.close();
+        }
+        server.close();
+    }
+
+    private String ask(String command) throws IOException {
+        try {
+            return TestClient.exchange(port, command + "\r\n", "\r\n");
+        } catch (IOException lost) {
+            throw new IOException(server.out() + server.err(), lost);
+        }
+    }
+
+    /** Sends until the server takes no more, or hangs up. */
+    private void send(byte[] head, byte[] again, int times) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        greedy.add(socket);
+        Thread.ofVirtual().start(() -> {
+            try {
+                OutputStream out = socket.getOutputStream();
+                out.write(head);
+                for (int i = 0; i < times; i++) {
+                    out.write(again);
+                }
+            } catch (IOException refused) {
+                // Which is what the server may do.
+            }
+        });
+    }
+
+    /** For as long as the greedy ones need to fill the heap many times. */
+    private void othersAreServed() throws IOException {
+        Awaitility.await()
+                .during(Duration.ofSeconds(4))
+                .atMost(Eventually.LIMIT)
+                .untilAsserted(() -> assertEquals(PONG, ask("PING")));
+        assertEquals("+OK\r\n", ask("SET mine 1"));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Test
+    void clientsThatDoNotReadTheirReplies() throws Exception {
+        ask("SETRANGE big 99999 x");
+        for (int i = 0; i < 20; i++) {
+            send(new byte[0], bytes("GET big\r\n"), 20_000);
+        }
+        othersAreServed();
+    }
+
+    @Test
+    void aHundredSuchClientsThatAreReadInOneTurn() throws Exception {
+        ask("SET big " + "x".repeat(60_000));
+        for (int i = 0; i < 100; i++) {
+            Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+            greedy.add(socket);
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.getOutputStream().write(bytes("PING\r\n"));
+            assertEquals(PONG.length(), socket.getInputStream().readNBytes(PONG.length()).length);
+        }
+        server.signal("STOP");
+        for (Socket socket : greedy) {
+            socket.getOutputStream().write(bytes("GET big\r\n".repeat(2000)));
+        }
+        server.signal("CONT");
+        othersAreServed();
+    }
+
+    @Test
+    void transactionsThatNeverEnd() throws Exception {
+        for (int i = 0; i < 5; i++) {
+            send(bytes("MULTI\r\n"), bytes("SET a 1\r\n".repeat(1000)), 10_000);
+        }
+        othersAreServed();
+    }
+
+    @Test
+    void commandsThatAreSentByHalf() throws Exception {
+        byte[] part = bytes("x".repeat(1 << 20));
+        for (int i = 0; i < 10; i++) {
+            send(bytes("*3\r\n$3\r\nSET\r\n$1\r\na\r\n$500000000\r\n"), part, 100);
+            send(bytes("*1000000\r\n$4\r\nMSET\r\n"), bytes("$30000\r\n" + "x".repeat(30_000) + "\r\n"), 3000);
+        }
+        othersAreServed();
+    }
+
+    @Test
+    void dataWithoutMaxmemory() throws Exception {
+        byte[] value = bytes("$100000\r\n" + "x".repeat(100_000) + "\r\n");
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            InputStream in = socket.getInputStream();
+            OutputStream out = socket.getOutputStream();
+            String reply = "+OK";
+            int written = 0;
+            while (reply.startsWith("+OK") && written < 10_000) {
+                String key = "key:" + written++;
+                out.write(bytes("*3\r\n$3\r\nSET\r\n$" + key.length() + "\r\n" + key + "\r\n"));
+                out.write(value);
+                byte[] read = new byte[200];
+                reply = new String(read, 0, in.read(read), StandardCharsets.US_ASCII);
+            }
+            assertTrue(reply.startsWith("-OOM"), reply);
+            assertTrue(written > 1500, written + " values of 100 KB");
+        } catch (SocketTimeoutException | SocketException silent) {
+            throw new AssertionError(server.out(), silent);
+        }
+        assertTrue(server.out().contains("Memory is nearly full"), server.out());
+        assertEquals("+OK\r\n", ask("SAVE"));
+        assertEquals(":1\r\n", ask("DEL key:1"));
+    }
+}
