@@ -33,14 +33,15 @@ import dev.vedette.store.family.scripting.FunctionCommands;
 import dev.vedette.store.family.scripting.ScriptCommands;
 import dev.vedette.store.family.scripting.Scripting;
 import dev.vedette.store.family.server.CommandCommands;
+import dev.vedette.store.family.server.CommandLogCommands;
 import dev.vedette.store.family.server.ConfigCommands;
 import dev.vedette.store.family.server.DebugCommands;
+import dev.vedette.store.family.server.HotKeysCommands;
 import dev.vedette.store.family.server.InfoCommands;
 import dev.vedette.store.family.server.LatencyCommands;
 import dev.vedette.store.family.server.MemoryCommands;
 import dev.vedette.store.family.server.MonitorCommands;
 import dev.vedette.store.family.server.ServerCommands;
-import dev.vedette.store.family.server.SlowLogCommands;
 import dev.vedette.store.family.set.SetCommands;
 import dev.vedette.store.family.sortedset.GeoCommands;
 import dev.vedette.store.family.sortedset.SortedSetAlgebraCommands;
@@ -64,9 +65,9 @@ import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.snapshot.Saving;
 import dev.vedette.store.snapshot.Snapshots;
+import dev.vedette.store.stats.CommandLogs;
 import dev.vedette.store.stats.LatencyMonitor;
 import dev.vedette.store.stats.ServerStats;
-import dev.vedette.store.stats.SlowLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -111,7 +112,7 @@ final class Families {
             ClientState clients,
             MemoryUse memoryUse,
             ServerStats stats,
-            SlowLog slowLog,
+            CommandLogs commandLogs,
             LatencyMonitor latency,
             CommandTable commands,
             OtherServers otherServers,
@@ -152,7 +153,7 @@ final class Families {
                                 clients,
                                 memoryUse,
                                 stats,
-                                slowLog,
+                                commandLogs,
                                 commands,
                                 otherServers,
                                 facts,
@@ -174,7 +175,8 @@ final class Families {
                                 users,
                                 outbox)
                         .family(),
-                new SlowLogCommands(slowLog).family(),
+                new CommandLogCommands(commandLogs).family(),
+                new HotKeysCommands(instance.clock, stats).family(),
                 new LatencyCommands(instance.settings, latency).family(),
                 new MemoryCommands(instance.config, dataset, clients.registry, memoryUse, scripting, aside).family(),
                 new MonitorCommands(clients.monitors).family(),

@@ -114,6 +114,9 @@ final class Housekeeping {
             server.dataset.changes.endUnit(false);
             return;
         }
+        if (server.instance.settings.importMode) {
+            return;
+        }
         ExpiryMode mode = server.dataset.keyspace.setExpiryMode(ExpiryMode.DELETE);
         long start = System.nanoTime();
         long deadline = start + EXPIRE_SLICE_NANOS;

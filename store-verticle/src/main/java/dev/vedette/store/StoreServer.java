@@ -41,9 +41,9 @@ import dev.vedette.store.snapshot.ReplicationPoint;
 import dev.vedette.store.snapshot.Saving;
 import dev.vedette.store.snapshot.SnapshotEnvironment;
 import dev.vedette.store.snapshot.Snapshots;
+import dev.vedette.store.stats.CommandLogs;
 import dev.vedette.store.stats.LatencyMonitor;
 import dev.vedette.store.stats.ServerStats;
-import dev.vedette.store.stats.SlowLog;
 import dev.vedette.store.sync.FullSync;
 import dev.vedette.store.sync.ReplicationInbox;
 import io.vertx.core.Context;
@@ -63,7 +63,7 @@ public final class StoreServer {
     public final ClientState clients;
     public final MemoryState memory;
     public final ServerStats stats = new ServerStats();
-    public final SlowLog slowLog = new SlowLog();
+    public final CommandLogs commandLogs;
     public final LatencyMonitor latency;
     public final CommandTable commands = new CommandTable();
     final Endpoints endpoints = new Endpoints();
@@ -102,6 +102,7 @@ public final class StoreServer {
         Clock clock = new Clock(keyspace, environment::nowMillis, environment);
         instance = new Instance(config, log, clock, ReplicationState.newReplid());
         instance.settings.follow(keyspace);
+        commandLogs = CommandLogs.of(config);
         latency = new LatencyMonitor(instance.settings);
         clients = new ClientState(clock, instance.settings);
         dataset = new Dataset(keyspace, changes, clients, instance.settings, stats);
@@ -138,7 +139,7 @@ public final class StoreServer {
                 users,
                 scripting,
                 eviction,
-                new CommandRecorder(instance, clients.monitors, stats, slowLog, latency),
+                new CommandRecorder(instance, clients.monitors, stats, commandLogs, latency),
                 localExpiry);
 
         ReplicationOutbox records = new ReplicationOutbox(
@@ -219,7 +220,7 @@ public final class StoreServer {
                 clients,
                 memory.usage,
                 stats,
-                slowLog,
+                commandLogs,
                 latency,
                 commands,
                 otherServers,

@@ -6,7 +6,8 @@ import dev.vedette.store.session.TrackingMode;
 import dev.vedette.store.session.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/** Formats a client for CLIENT LIST, CLIENT INFO and ACL LOG, with the fields and order of Redis 7.0. */
+/** Formats a client for CLIENT LIST, CLIENT INFO and ACL LOG, with the fields and order of Redis 7.4, then those that later versions
+ * and Valkey add. */
 public final class ClientLine {
 
     private static final int REPLY_BUFFER_MIN = 1024;
@@ -48,6 +49,7 @@ public final class ClientLine {
                         session.transaction == null
                                 ? -1
                                 : session.transaction.queued().size());
+        line.append(" watch=").append(session.watched == null ? 0 : session.watched.keys.size());
         line.append(" qbuf=").append(input);
         line.append(" qbuf-free=0");
         line.append(" argv-mem=").append(argumentBytes);
@@ -64,6 +66,14 @@ public final class ClientLine {
         TrackingMode tracking = session.tracking;
         line.append(" redir=").append(tracking == null ? -1 : tracking.redirect);
         line.append(" resp=").append(session.replies().protocol());
+        line.append(" lib-name=").append(session.options.libraryName);
+        line.append(" lib-ver=").append(session.options.libraryVersion);
+        line.append(" tot-net-in=").append(session.traffic.receivedBytes);
+        line.append(" tot-net-out=").append(session.replies().takenBytes());
+        line.append(" tot-cmds=").append(session.traffic.commands);
+        if (session.options.followsRedirects) {
+            line.append(" capa=r");
+        }
         return line.toString();
     }
 
@@ -81,7 +91,8 @@ public final class ClientLine {
         return bytes;
     }
 
-    private static String flags(Session session) {
+    /** Returns the letters of the {@code flags} field. */
+    public static String flags(Session session) {
         StringBuilder flags = new StringBuilder();
         flag(flags, session.options.monitor, 'O');
         flag(flags, session.kind == Session.Kind.REPLICA && !session.options.monitor, 'S');
@@ -96,7 +107,10 @@ public final class ClientLine {
         flag(flags, session.isWatchBroken(), 'd');
         flag(flags, session.closing, 'c');
         flag(flags, session.unixSocket, 'U');
+        flag(flags, session.options.readsFromReplica, 'r');
         flag(flags, session.options.noEvict, 'e');
+        flag(flags, session.options.noTouch, 'T');
+        flag(flags, session.options.importSource, 'I');
         return flags.isEmpty() ? "N" : flags.toString();
     }
 

@@ -58,6 +58,20 @@ public final class KeyWaits {
         }
     }
 
+    /** Returns the number of keys that clients are blocked on. */
+    public int keys() {
+        return waiting.size();
+    }
+
+    /** Returns the number of keys whose deletion would unblock a client. */
+    public long keysThatFailOnLoss() {
+        return waitsThatFailOnDelete == 0
+                ? 0
+                : waiting.values().stream()
+                        .filter(ofKey -> ofKey.stream().anyMatch(KeyWait::failsOnLoss))
+                        .count();
+    }
+
     public void remove(KeyWait wait) {
         for (ByteKey key : wait.keys()) {
             WatchedKey place = new WatchedKey(wait.database(), key);

@@ -135,6 +135,11 @@ public final class Watches {
         return false;
     }
 
+    /** Returns the number of watched keys. */
+    public int keys() {
+        return watchers.size();
+    }
+
     private static boolean isExpired(Database database, byte[] key) {
         Object entry = database.peekRaw(key, 0, key.length);
         return entry != null

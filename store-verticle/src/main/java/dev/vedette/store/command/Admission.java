@@ -121,7 +121,9 @@ final class Admission {
         }
         if (command != null && command.name().equals("exec")) {
             clients.watches.endTransaction(session);
-            reply = "EXECABORT Transaction discarded because of: " + Errors.withoutCode(error);
+            reply = error.startsWith(Errors.REDIRECT)
+                    ? error
+                    : "EXECABORT Transaction discarded because of: " + Errors.withoutCode(error);
         } else if (session.transaction != null) {
             session.transaction.abort();
         }

@@ -333,11 +333,14 @@ public final class Call extends Request {
     }
 
     /**
-     * Returns whether setting this expiry time should delete the key immediately. Always false while loading and on a
-     * replica, which waits for its master's DEL.
+     * Returns whether setting this expiry time should delete the key immediately. Always false while loading, in
+     * import mode, and on a replica, which waits for its master's DEL.
      */
     public boolean isDue(long expireAt) {
-        return expireAt <= nowMillis() && !dataset.persistence.loading && !dataset.replication.isReplica();
+        return expireAt <= nowMillis()
+                && !dataset.persistence.loading
+                && !dataset.replication.isReplica()
+                && !settings().importMode;
     }
 
     /** Removes a key argument. Returns false if the key is missing or has expired. */

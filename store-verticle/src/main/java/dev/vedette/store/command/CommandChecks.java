@@ -75,6 +75,11 @@ public final class CommandChecks {
     @Nullable
     String refusal(Session session, Command command, int commandBytes, long anyFlags, long commonFlags) {
         boolean write = writes(anyFlags);
+        if (session.options.followsRedirects
+                && dataset.replication.isReplica()
+                && (write || (anyFlags & CommandFlag.READONLY.bit()) != 0 && !session.options.readsFromReplica)) {
+            return Errors.redirect(dataset.replication.masterHost(), dataset.replication.masterPort());
+        }
         outOfMemory = !scripts.isBusy()
                 && (instance.settings.maxMemoryBytes > 0 && !eviction.evictIfNeeded() || headroom.isFull(commandBytes));
         if (outOfMemory) {

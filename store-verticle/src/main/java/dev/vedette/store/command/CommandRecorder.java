@@ -2,18 +2,22 @@ package dev.vedette.store.command;
 
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Args;
+import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.stats.CommandLog;
+import dev.vedette.store.stats.CommandLogs;
+import dev.vedette.store.stats.HotKeys;
 import dev.vedette.store.stats.LatencyMonitor;
 import dev.vedette.store.stats.ServerStats;
-import dev.vedette.store.stats.SlowLog;
 import dev.vedette.syntax.Quoting;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Records executed commands in the statistics, the slow log and the latency monitor, and sends all non-admin commands
+ * Records executed commands in the statistics, the command logs, HOTKEYS and the latency monitor, and sends all non-admin commands
  * to MONITOR clients.
  */
 public final class CommandRecorder {
@@ -21,15 +25,19 @@ public final class CommandRecorder {
     private final Instance instance;
     private final Set<Session> monitors;
     private final ServerStats stats;
-    private final SlowLog slowLog;
+    private final CommandLogs commandLogs;
     private final LatencyMonitor latency;
 
     public CommandRecorder(
-            Instance instance, Set<Session> monitors, ServerStats stats, SlowLog slowLog, LatencyMonitor latency) {
+            Instance instance,
+            Set<Session> monitors,
+            ServerStats stats,
+            CommandLogs commandLogs,
+            LatencyMonitor latency) {
         this.instance = instance;
         this.monitors = monitors;
         this.stats = stats;
-        this.slowLog = slowLog;
+        this.commandLogs = commandLogs;
         this.latency = latency;
     }
 
@@ -45,11 +53,42 @@ public final class CommandRecorder {
         command.stats.calls++;
         command.stats.microseconds += nanos / 1000;
         stats.commandsProcessed++;
+        (session.caller == null ? session : session.caller).traffic.commands++;
         if (!monitors.isEmpty() && !command.has(CommandFlag.ADMIN) && !command.has(CommandFlag.SKIP_MONITOR)) {
             feedMonitors(session, command, args);
         }
         if (session.waiting == null) {
             recordDuration(session, command, args, nanos);
+        }
+    }
+
+    /** Records the cost of a command that a client sent, including any commands nested in it. */
+    void answered(Session session, Command command, Args args, long nanos, long requestBytes) {
+        long replyBytes = session.replies().lastReplyEnd() - session.replies().lastReplyStart();
+        stats.commandNanos += nanos;
+        log(commandLogs.largeRequests(), session, command, args, requestBytes);
+        log(commandLogs.largeReplies(), session, command, args, replyBytes);
+        HotKeys hotKeys = stats.hotKeys;
+        if (hotKeys != null) {
+            hotKeys.count(nanos, requestBytes + replyBytes);
+            attribute(hotKeys, command, args, nanos, requestBytes + replyBytes);
+        }
+    }
+
+    /** Records the cost of a command inside EXEC, which has no keys of its own. */
+    void answeredInTransaction(Command command, Args args, long nanos, long replyBytes) {
+        HotKeys hotKeys = stats.hotKeys;
+        if (hotKeys != null) {
+            attribute(hotKeys, command, args, nanos, args.encodedLength() + replyBytes);
+        }
+    }
+
+    private static void attribute(HotKeys hotKeys, Command command, Args args, long nanos, long bytes) {
+        List<KeyPositions.Key> keys =
+                hotKeys.samples() && KeyPositions.has(command) ? KeyPositions.of(command, args) : null;
+        if (keys != null) {
+            hotKeys.attribute(
+                    keys.stream().map(key -> new ByteKey(args.bytes(key.arg()))).toList(), nanos, bytes);
         }
     }
 
@@ -80,23 +119,17 @@ public final class CommandRecorder {
         if (instance.settings.latencyTracking) {
             command.stats.track(nanos);
         }
-        long slower = instance.settings.slowlogSlowerThanMicros;
-        if (slower >= 0
-                && nanos / 1000 >= slower
-                && instance.settings.slowlogMaxLen > 0
-                && !command.has(CommandFlag.SKIP_SLOWLOG)) {
-            slowLog.add(
-                    session,
-                    args,
-                    i -> command.isSecret(args, i),
-                    nanos / 1000,
-                    instance.clock.nowMillis(),
-                    instance.settings.slowlogMaxLen);
-        }
+        log(commandLogs.slow(), session, command, args, nanos / 1000);
         long threshold = instance.settings.latencyThresholdMillis;
         if (threshold > 0 && nanos >= TimeUnit.MILLISECONDS.toNanos(threshold)) {
             String event = command.has(CommandFlag.FAST) ? "fast-command" : "command";
             latency.add(event, TimeUnit.NANOSECONDS.toMillis(nanos), instance.clock.tick());
+        }
+    }
+
+    private void log(CommandLog log, Session session, Command command, Args args, long value) {
+        if (log.accepts(value) && !command.has(CommandFlag.SKIP_SLOWLOG)) {
+            log.add(session, args, i -> command.isSecret(args, i), value, instance.clock.nowMillis());
         }
     }
 

@@ -209,6 +209,12 @@ public final class CommandRunner {
             errorsCounted = session.replies().errors() - errors;
         }
         recorder.ran(session, command, args, nanos);
+        if (depth == suspendedDepth) {
+            recorder.answered(session, command, args, nanos, encoded == null ? args.encodedLength() : length);
+        } else if (session.caller == null) {
+            recorder.answeredInTransaction(
+                    command, args, nanos, Math.max(0, session.replies().length() - before));
+        }
     }
 
     /** Retries a blocked command on a ready key. Returns true if it has replied. */
@@ -274,10 +280,20 @@ public final class CommandRunner {
         } else if (clients.pauses.isActive()) {
             // The data must not change while clients are paused, so expired keys are hidden but not deleted.
             mode = ExpiryMode.HIDE;
+        } else if (instance.settings.importMode && !dataset.replication.isReplica()) {
+            mode = importExpiryMode(session.caller == null ? session : session.caller, command);
         }
         dataset.keyspace.setExpiryMode(mode);
         dataset.keyspace.setCountingUses(
                 !session.options.noTouch || command.name().equals("touch"));
+    }
+
+    /** Another client's write still deletes an expired key first, or replicas would apply it to the old value. */
+    private static ExpiryMode importExpiryMode(Session client, Command command) {
+        if (client.options.importSource) {
+            return ExpiryMode.IGNORE;
+        }
+        return command.has(CommandFlag.WRITE) ? ExpiryMode.DELETE : ExpiryMode.HIDE;
     }
 
     private void crashed(Session session, Command command, Throwable bug, int replyStart) {

@@ -1,5 +1,7 @@
 package dev.vedette.store.command;
 
+import org.jspecify.annotations.Nullable;
+
 /** Error replies shared by several command families. The text must match Redis 7.0, because clients depend on it. */
 public final class Errors {
     public static final String WRONGTYPE = "WRONGTYPE Operation against a key holding the wrong kind of value";
@@ -27,7 +29,14 @@ public final class Errors {
                     + " during writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). Please check the"
                     + " Redis logs for details about the RDB error.";
 
+    static final String REDIRECT = "REDIRECT ";
+
     private Errors() {}
+
+    /** Returns the reply that sends a client with CLIENT CAPA REDIRECT to the master. */
+    public static String redirect(@Nullable String host, int port) {
+        return REDIRECT + host + ":" + port;
+    }
 
     /** Returns the error for a wrong number of arguments. */
     public static String arity(String fullName) {

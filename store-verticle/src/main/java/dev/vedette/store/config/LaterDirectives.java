@@ -32,6 +32,8 @@ final class LaterDirectives {
 
     static final List<Directive> ALL = List.of(
             // Redis 7.2 to 8, and Valkey.
+            integer("slowlog-entry-max-argc", 32, 2, INT_MAX, HIDDEN),
+            integer("slowlog-entry-max-string-len", 128, 1, LONG_MAX, HIDDEN),
             text("locale-collate", "", HIDDEN),
             unsigned("set-max-listpack-entries", 128, 0, LONG_MAX, HIDDEN, NO_EFFECT),
             unsigned("set-max-listpack-value", 64, 0, LONG_MAX, HIDDEN, NO_EFFECT),
@@ -78,10 +80,10 @@ final class LaterDirectives {
             integer("events-per-io-thread", 2, 0, INT_MAX, HIDDEN),
             integer("prefetch-batch-max-size", 16, 0, 128, HIDDEN, NO_EFFECT),
             integer("active-defrag-cycle-us", 500, 0, 100_000, HIDDEN, NO_EFFECT),
-            integer("commandlog-request-larger-than", MIB, -1, LONG_MAX, HIDDEN, NO_EFFECT),
-            integer("commandlog-reply-larger-than", MIB, -1, LONG_MAX, HIDDEN, NO_EFFECT),
-            integer("commandlog-large-request-max-len", 128, 0, LONG_MAX, HIDDEN, NO_EFFECT),
-            integer("commandlog-large-reply-max-len", 128, 0, LONG_MAX, HIDDEN, NO_EFFECT),
+            integer("commandlog-request-larger-than", MIB, -1, LONG_MAX, HIDDEN),
+            integer("commandlog-reply-larger-than", MIB, -1, LONG_MAX, HIDDEN),
+            integer("commandlog-large-request-max-len", 128, 0, LONG_MAX, HIDDEN),
+            integer("commandlog-large-reply-max-len", 128, 0, LONG_MAX, HIDDEN),
             integer("cluster-manual-failover-timeout", 5000, 1, INT_MAX, HIDDEN, NO_EFFECT),
             unsigned("cluster-blacklist-ttl", 60, 0, ULONG_MAX, HIDDEN, NO_EFFECT),
             optionalText("cluster-announce-client-ipv4", HIDDEN, NO_EFFECT),

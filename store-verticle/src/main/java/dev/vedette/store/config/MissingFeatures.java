@@ -41,7 +41,6 @@ public final class MissingFeatures {
             "log-format", NO_LOG_FORMAT,
             "log-timestamp-format", NO_LOG_FORMAT,
             "rdb-version-check", "RDB files of unknown versions are rejected: save the file with an older server",
-            "import-mode", "keys still expire during an import: import with REPLICAOF or an RDB file",
             "rdma-port", "RDMA is not supported: connect clients to the TCP port");
 
     private MissingFeatures() {}

@@ -120,10 +120,12 @@ final class ClientInput {
             return false;
         }
         clients.stats.netInputBytes += length;
+        client.traffic.receivedBytes += length;
         clients.stats.totalReadsProcessed++;
         long total = (long) inputLength + nestedInput.length + length;
         if (total + parser.heldBytes() > clients.instance.settings.queryBufferLimitBytes
                 || total > Integer.MAX_VALUE - 16) {
+            clients.stats.inputLimitDisconnections++;
             clients.log(
                     Level.WARNING,
                     "Closing client that reached max query buffer length: id=" + client.id() + " addr="

@@ -283,6 +283,7 @@ final class Clients {
     }
 
     private void flushAll() {
+        stats.iterations++;
         List<ClientOutput> now = toFlush;
         toFlush = flushing;
         flushing = now;

@@ -141,6 +141,7 @@ public final class KeyChanges implements KeyspaceListener {
 
     @Override
     public void fieldsExpired(Database database, byte[] key, List<byte[]> parts, boolean emptied) {
+        stats.expiredFields += parts.size();
         if (propagates()) {
             byte[][] words = new byte[2 + parts.size()][];
             words[0] = HDEL;

@@ -39,10 +39,9 @@ public final class Settings {
     /** From 0 to 100. Controls how long eviction may delay a command. */
     public int evictionTenacity;
 
-    /** A negative value disables the slow log, and 0 logs every command. */
-    public long slowlogSlowerThanMicros;
+    /** Suspends expiry and eviction on a master while a tool copies data into it. */
+    public boolean importMode;
 
-    public int slowlogMaxLen;
     /** 0 disables the latency monitor. */
     public long latencyThresholdMillis;
     /** Whether to keep a latency histogram per command. */
@@ -105,8 +104,7 @@ public final class Settings {
         notifyBits = NotifyClass.parse(text("notify-keyspace-events"));
         protoMaxBulkLen = number("proto-max-bulk-len");
         queryBufferLimitBytes = number("client-query-buffer-limit");
-        slowlogSlowerThanMicros = number("slowlog-log-slower-than");
-        slowlogMaxLen = clamped("slowlog-max-len");
+        importMode = flag("import-mode");
         latencyThresholdMillis = number("latency-monitor-threshold");
         latencyTracking = flag("latency-tracking");
         maxClients = clamped("maxclients");

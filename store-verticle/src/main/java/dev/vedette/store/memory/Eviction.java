@@ -57,9 +57,14 @@ public final class Eviction {
             return true;
         }
         long excess = memoryUse.excessBytes(instance.settings.maxMemoryBytes);
-        boolean room = excess == 0 || instance.settings.evictionPolicy.evicts() && evict(excess);
+        boolean evicts = instance.settings.evictionPolicy.evicts() && !isImporting();
+        boolean room = excess == 0 || evicts && evict(excess);
         stats.noteEviction(excess > 0 && (!room || continuationScheduled), instance.clock.nowMillis());
         return room;
+    }
+
+    private boolean isImporting() {
+        return instance.settings.importMode && !dataset.replication.isReplica();
     }
 
     private boolean mayEvict() {

@@ -7,6 +7,7 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.Errors;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
@@ -122,7 +123,7 @@ public final class Roles {
     /** Becomes a replica of the given master. With {@code byFailover}, PSYNC asks that server to promote itself. */
     public void follow(String host, int port, boolean byFailover) {
         boolean wasMaster = !replication().isReplica();
-        unblockAll("UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)");
+        unblockAll(host, port);
         turnTo(host, port);
         if (wasMaster) {
             onRole.accept(true);
@@ -204,9 +205,15 @@ public final class Roles {
                         + state.secondOffset() + ". New replication ID is " + state.replid());
     }
 
-    private void unblockAll(String error) {
+    private void unblockAll(String masterHost, int masterPort) {
         for (Session session : new ArrayList<>(clients.registry.all())) {
-            dispatcher.blocked().endWait(session, error);
+            dispatcher
+                    .blocked()
+                    .endWait(
+                            session,
+                            session.options.followsRedirects
+                                    ? Errors.redirect(masterHost, masterPort)
+                                    : "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)");
         }
     }
 

@@ -8,6 +8,12 @@ public final class ClientOptions {
     public boolean noEvict;
     public boolean noTouch;
     public boolean monitor;
+    /** CLIENT CAPA REDIRECT: a replica replies with its master's address instead of running a command. */
+    public boolean followsRedirects;
+    /** READONLY: a replica serves the client's reads instead of redirecting them. */
+    public boolean readsFromReplica;
+    /** CLIENT IMPORT-SOURCE: in import mode, the client sees expired keys. */
+    public boolean importSource;
     /** CLIENT REPLY OFF: only out-of-band messages are sent. */
     public boolean replyOff;
     /** CLIENT REPLY SKIP: mute the next command's reply. */

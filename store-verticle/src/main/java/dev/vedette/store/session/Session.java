@@ -65,6 +65,7 @@ public final class Session {
     public @Nullable Subscriptions subscriptions;
 
     public final ClientOptions options = new ClientOptions();
+    public final Traffic traffic = new Traffic();
     public final CountedBytes counted = new CountedBytes();
     public final ReplicaDetails replica = new ReplicaDetails();
 

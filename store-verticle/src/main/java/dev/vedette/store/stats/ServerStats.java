@@ -2,6 +2,7 @@ package dev.vedette.store.stats;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The counters of INFO stats, which CONFIG RESETSTAT resets. Thread: the event loop. */
 public final class ServerStats {
@@ -48,6 +49,19 @@ public final class ServerStats {
     /** The highest used_memory observed. Not reset by CONFIG RESETSTAT. */
     public long peakMemoryBytes;
 
+    public long expiredFields;
+    /** Clients disconnected by client-query-buffer-limit. */
+    public long inputLimitDisconnections;
+    /** Event-loop iterations in which clients were sent replies. */
+    public long iterations;
+    /** Time spent in clients' commands. Commands nested in EXEC or a script count once. */
+    public long commandNanos;
+
+    /** The running HOTKEYS session, or null. */
+    public @Nullable HotKeys hotKeys;
+
+    public final Rate iterationRate = new Rate();
+    public final Rate commandMicrosRate = new Rate();
     public final Rate commandRate = new Rate();
     public final Rate inputRate = new Rate();
     public final Rate outputRate = new Rate();
@@ -56,6 +70,8 @@ public final class ServerStats {
 
     /** Samples the counters for INFO's instantaneous rates. Called ten times a second. */
     public void sample(long nowMillis) {
+        iterationRate.sample(nowMillis, iterations);
+        commandMicrosRate.sample(nowMillis, commandNanos / 1000);
         commandRate.sample(nowMillis, commandsProcessed);
         inputRate.sample(nowMillis, netInputBytes + netReplicationInputBytes);
         outputRate.sample(nowMillis, netOutputBytes + netReplicationOutputBytes);
@@ -118,7 +134,13 @@ public final class ServerStats {
         evictionExceededMillis = 0;
         evictionExceededSince = 0;
         dumpPayloadSanitizations = 0;
+        expiredFields = 0;
+        inputLimitDisconnections = 0;
+        iterations = 0;
+        commandNanos = 0;
         errors.clear();
+        iterationRate.reset();
+        commandMicrosRate.reset();
         commandRate.reset();
         inputRate.reset();
         outputRate.reset();

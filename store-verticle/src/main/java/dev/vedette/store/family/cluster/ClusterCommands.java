@@ -9,12 +9,15 @@ import static dev.vedette.store.command.CommandFlag.NO_ASYNC_LOADING;
 import static dev.vedette.store.command.CommandFlag.STALE;
 
 import dev.vedette.store.command.AclCategory;
+import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import java.util.List;
 
 /**
- * CLUSTER, READONLY, READWRITE and ASKING. All reply that cluster mode is disabled. They are declared because tools,
+ * CLUSTER, READONLY, READWRITE and ASKING. They reply that cluster mode is disabled, except for READONLY and READWRITE after
+ * CLIENT CAPA REDIRECT.
+ *  They are declared because tools,
  * ACL rules and client libraries refer to them.
  */
 public final class ClusterCommands {
@@ -80,8 +83,9 @@ public final class ClusterCommands {
                             query("slots", "3.0.0", 2, "Lists the assignment of slots to nodes.")
                                     .complexity("O(N) for N nodes.")
                                     .tips(VARIES)),
-            mode("readonly", "Not supported: in cluster mode, allows reads from a replica.", LOADING, STALE, FAST),
-            mode("readwrite", "Not supported: in cluster mode, reverts READONLY.", LOADING, STALE, FAST),
+            mode("readonly", "After CLIENT CAPA REDIRECT, allows reads from a replica.", LOADING, STALE, FAST)
+                    .runs(call -> readFromReplica(call, true)),
+            mode("readwrite", "Reverts READONLY.", LOADING, STALE, FAST).runs(call -> readFromReplica(call, false)),
             mode("asking", "Not supported: in cluster mode, allows access to a slot that is being imported.", FAST));
 
     private ClusterCommands() {}
@@ -94,6 +98,15 @@ public final class ClusterCommands {
                 .flags(flags)
                 .acl(AclCategory.CONNECTION)
                 .runs(call -> call.fail(DISABLED));
+    }
+
+    private static void readFromReplica(Call call, boolean on) {
+        if (call.session().options.followsRedirects) {
+            call.session().options.readsFromReplica = on;
+            call.out().ok();
+        } else {
+            call.fail(DISABLED);
+        }
     }
 
     private static Command query(String name, String since, int arity, String summary, CommandFlag... more) {

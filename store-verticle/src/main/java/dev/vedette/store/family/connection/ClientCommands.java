@@ -13,13 +13,13 @@ import dev.vedette.store.client.Pauses;
 import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /** CLIENT and its subcommands. */
@@ -30,12 +30,16 @@ public final class ClientCommands {
         static final String[] LINES = {
             "CACHING (YES|NO)",
             "    Choose whether the next command's keys are tracked (OPTIN and OPTOUT modes).",
+            "CAPA <capability> [<capability> ...]",
+            "    Declare a capability. With REDIRECT, a replica replies with its master's address.",
             "GETNAME",
             "    Show this client's name.",
             "GETREDIR",
             "    Show the ID of the client that receives this client's invalidation messages.",
             "ID",
             "    Show this client's ID.",
+            "IMPORT-SOURCE (ON|OFF)",
+            "    In import mode, let this client see expired keys.",
             "INFO",
             "    Describe this client.",
             "KILL <ip:port>",
@@ -44,7 +48,7 @@ public final class ClientCommands {
             "    Close all connections that match every filter:",
             "    * ADDR (<ip:port>|<unixsocket>:0)",
             "      The client's address.",
-            "    * ID <id>",
+            "    * ID <id> [<id> ...]",
             "      The client's ID.",
             "    * LADDR (<ip:port>|<unixsocket>:0)",
             "      The server address that the client connected to.",
@@ -52,10 +56,14 @@ public final class ClientCommands {
             "      The client's type.",
             "    * USER <username>",
             "      The user that the client is authenticated as.",
+            "    * (IP|NAME|LIB-NAME|LIB-VER|DB|FLAGS|CAPA) <value>",
+            "      A field of CLIENT LIST. The prefix NOT- negates any of the filters above.",
+            "    * (MAXAGE|IDLE) <seconds>",
+            "      The client has been connected, or idle, for at least this long.",
             "    * SKIPME (YES|NO)",
             "      Exclude the calling connection (default: YES).",
-            "LIST [TYPE (NORMAL|MASTER|REPLICA|PUBSUB) | ID <id> [<id> ...]]",
-            "    Describe all clients, optionally filtered by type or ID.",
+            "LIST [<option> <value> [...]]",
+            "    Describe the clients that match every filter of KILL. SKIPME defaults to NO.",
             "NO-EVICT (ON|OFF)",
             "    Exempt this client from client eviction (maxmemory-clients).",
             "NO-TOUCH (ON|OFF)",
@@ -102,6 +110,9 @@ public final class ClientCommands {
                 .sub(
                         subcommand("caching", "6.0.0", 3, "Chooses whether the next command's keys are tracked.")
                                 .runs(TrackingCommands::caching),
+                        subcommand("capa", "8.0.0", -3, "Declares the client's capabilities.")
+                                .flags(CommandFlag.ALLOW_BUSY)
+                                .runs(ClientCommands::capabilities),
                         subcommand("getname", "2.6.9", 2, "Returns the client's name.")
                                 .runs(ClientCommands::getName),
                         subcommand(
@@ -116,13 +127,15 @@ public final class ClientCommands {
                                 .acl(AclCategory.CONNECTION),
                         subcommand("id", "5.0.0", 2, "Returns the client's ID.")
                                 .runs(call -> call.out().integer(call.session().id())),
+                        subcommand("import-source", "8.1.0", 3, "Lets the client see expired keys in import mode.")
+                                .runs(ClientCommands::importSource),
                         subcommand("info", "6.2.0", 2, "Describes the client.")
                                 .tips("nondeterministic_output")
                                 .runs(ClientCommands::info),
                         admin("kill", "2.4.0", -3, "Closes the connections that match a filter.")
                                 .complexity("O(N) for N clients.")
                                 .runs(this::kill),
-                        admin("list", "2.4.0", -2, "Describes all clients, optionally filtered by type or ID.")
+                        admin("list", "2.4.0", -2, "Describes all clients, or those that match a filter.")
                                 .complexity("O(N) for N clients.")
                                 .tips("nondeterministic_output")
                                 .runs(this::list),
@@ -240,27 +253,10 @@ public final class ClientCommands {
     }
 
     private void list(Call call) {
-        StringBuilder lines = new StringBuilder();
-        if (call.argc() == 2) {
-            clients.registry.all().forEach(session -> describe(call, session, lines));
-        } else if (call.argc() == 4 && call.args().is(2, "type")) {
-            ClientFilter.Type type = ClientFilter.type(call, 3);
-            for (Session session : clients.registry.all()) {
-                if (ClientFilter.Type.of(session) == type) {
-                    describe(call, session, lines);
-                }
-            }
-        } else if (call.argc() > 3 && call.args().is(2, "id")) {
-            for (int i = 3; i < call.argc() && !call.failed(); i++) {
-                Session session = clients.registry.get(call.integerArg(i, "ERR Invalid client ID"));
-                if (session != null) {
-                    describe(call, session, lines);
-                }
-            }
-        } else {
-            call.fail(Errors.SYNTAX);
-        }
+        ClientFilter filter = new ClientFilter(call, users, false);
         if (!call.failed()) {
+            StringBuilder lines = new StringBuilder();
+            filter.select(clients.registry).forEach(session -> describe(call, session, lines));
             verbatim(call, lines.toString());
         }
     }
@@ -275,20 +271,22 @@ public final class ClientCommands {
 
     private void kill(Call call) {
         boolean oldForm = call.argc() == 3;
-        ClientFilter filter = oldForm ? ClientFilter.ofAddress(call.args().text(2)) : ClientFilter.read(call, users, 2);
+        ClientFilter filter = oldForm ? null : new ClientFilter(call, users, true);
         if (call.failed()) {
             return;
         }
-        int killed = 0;
-        boolean killsSelf = false;
-        for (Session session : new ArrayList<>(clients.registry.all())) {
-            if (filter.matches(session, call.session())) {
-                killed++;
-                if (session == call.session()) {
-                    killsSelf = true;
-                } else {
-                    call.dispatcher().close(session);
-                }
+        List<Session> matches = filter != null
+                ? filter.select(clients.registry)
+                : clients.registry.all().stream()
+                        .filter(session -> session.connection()
+                                .remoteAddress()
+                                .equals(call.args().text(2)))
+                        .toList();
+        int killed = matches.size();
+        boolean killsSelf = matches.contains(call.session());
+        for (Session session : matches) {
+            if (session != call.session()) {
+                call.dispatcher().close(session);
             }
         }
         if (!oldForm) {
@@ -380,6 +378,26 @@ public final class ClientCommands {
             session.options.skipNextReply = !session.options.replyOff;
         } else {
             call.fail(Errors.SYNTAX);
+        }
+    }
+
+    /** Unknown capabilities are ignored, so that newer clients can declare them. */
+    private static void capabilities(Call call) {
+        for (int i = 2; i < call.argc(); i++) {
+            call.session().options.followsRedirects |= call.args().is(i, "redirect");
+        }
+        call.out().ok();
+    }
+
+    private static void importSource(Call call) {
+        if (!call.settings().importMode && !call.args().is(2, "off")) {
+            call.fail("ERR Server is not in import mode");
+            return;
+        }
+        boolean on = onOrOff(call);
+        if (!call.failed()) {
+            call.session().options.importSource = on;
+            call.out().ok();
         }
     }
 

@@ -168,6 +168,10 @@ public final class ConnectionCommands {
         }
         session.options.skipNextReply = false;
         session.options.debugsScripts = false;
+        session.options.noEvict = false;
+        session.options.noTouch = false;
+        session.options.readsFromReplica = false;
+        session.options.importSource = false;
         call.out().simple("RESET");
     }
 

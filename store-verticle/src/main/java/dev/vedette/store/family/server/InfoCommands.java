@@ -18,8 +18,8 @@ import dev.vedette.store.instance.Endpoints;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.memory.MemoryUse;
 import dev.vedette.store.role.Roles;
+import dev.vedette.store.stats.CommandLogs;
 import dev.vedette.store.stats.ServerStats;
-import dev.vedette.store.stats.SlowLog;
 import dev.vedette.wire.tls.TlsInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
@@ -49,7 +49,7 @@ public final class InfoCommands {
     private final ClientState clients;
     private final MemoryUse memoryUse;
     private final ServerStats stats;
-    private final SlowLog slowLog;
+    private final CommandLogs commandLogs;
     private final CommandTable commands;
     private final OtherServers otherServers;
     private final NodeFacts facts;
@@ -64,7 +64,7 @@ public final class InfoCommands {
             ClientState clients,
             MemoryUse memoryUse,
             ServerStats stats,
-            SlowLog slowLog,
+            CommandLogs commandLogs,
             CommandTable commands,
             OtherServers otherServers,
             NodeFacts facts,
@@ -77,7 +77,7 @@ public final class InfoCommands {
         this.clients = clients;
         this.memoryUse = memoryUse;
         this.stats = stats;
-        this.slowLog = slowLog;
+        this.commandLogs = commandLogs;
         this.commands = commands;
         this.otherServers = otherServers;
         this.facts = facts;
@@ -121,7 +121,7 @@ public final class InfoCommands {
                                     clients,
                                     memoryUse,
                                     stats,
-                                    slowLog,
+                                    commandLogs,
                                     commands,
                                     otherServers,
                                     facts,
@@ -142,7 +142,7 @@ public final class InfoCommands {
                         clients,
                         memoryUse,
                         stats,
-                        slowLog,
+                        commandLogs,
                         commands,
                         otherServers,
                         facts,

@@ -24,8 +24,9 @@ import dev.vedette.store.memory.MemoryUse;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.PersistenceState;
+import dev.vedette.store.stats.CommandLog;
+import dev.vedette.store.stats.CommandLogs;
 import dev.vedette.store.stats.ServerStats;
-import dev.vedette.store.stats.SlowLog;
 import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +47,7 @@ final class InfoReport {
     private final ClientState clients;
     private final MemoryUse memoryUse;
     private final ServerStats stats;
-    private final SlowLog slowLog;
+    private final CommandLogs commandLogs;
     private final CommandTable commands;
     private final OtherServers otherServers;
     private final NodeFacts facts;
@@ -63,7 +64,7 @@ final class InfoReport {
             ClientState clients,
             MemoryUse memoryUse,
             ServerStats stats,
-            SlowLog slowLog,
+            CommandLogs commandLogs,
             CommandTable commands,
             OtherServers otherServers,
             NodeFacts facts,
@@ -76,7 +77,7 @@ final class InfoReport {
         this.clients = clients;
         this.memoryUse = memoryUse;
         this.stats = stats;
-        this.slowLog = slowLog;
+        this.commandLogs = commandLogs;
         this.commands = commands;
         this.otherServers = otherServers;
         this.facts = facts;
@@ -176,10 +177,25 @@ final class InfoReport {
         if (!config.getString("availability-zone").isEmpty()) {
             field("availability_zone", config.getString("availability-zone"));
         }
+        listeners(config);
         field("warm_up", facts.warmUp().get());
         long shutdownMillis = shutdown.millisecondsLeft();
         if (shutdownMillis >= 0) {
             field("shutdown_in_milliseconds", shutdownMillis);
+        }
+    }
+
+    private void listeners(ServerConfig config) {
+        StringBuilder binds = new StringBuilder();
+        config.bindAddresses().forEach(address -> binds.append(",bind=").append(address));
+        if (config.getLong("port") != 0) {
+            field("listener0", "name=tcp" + binds + ",port=" + config.getLong("port"));
+        }
+        if (!config.getString("unixsocket").isEmpty()) {
+            field("listener1", "name=unix,bind=" + config.getString("unixsocket"));
+        }
+        if (config.getLong("tls-port") != 0) {
+            field("listener2", "name=tls" + binds + ",port=" + config.getLong("tls-port"));
         }
     }
 
@@ -194,12 +210,16 @@ final class InfoReport {
         long connected = 0;
         long blocked = 0;
         long withDeadline = 0;
+        long subscribed = 0;
+        long watching = 0;
         long maxInput = 0;
         long maxOutput = 0;
         for (Session session : clients.registry.all()) {
             if (session.kind != Session.Kind.REPLICA) {
                 connected++;
             }
+            subscribed += session.isSubscribed() ? 1 : 0;
+            watching += session.watched == null ? 0 : 1;
             Session.Wait wait = session.waiting;
             blocked += session.postponed ? 1 : 0;
             if (wait != null) {
@@ -219,7 +239,12 @@ final class InfoReport {
         field("client_recent_max_output_buffer", maxOutput);
         field("blocked_clients", blocked);
         field("tracking_clients", clients.tracking.clients());
+        field("pubsub_clients", subscribed);
+        field("watching_clients", watching);
         field("clients_in_timeout_table", withDeadline);
+        field("total_watched_keys", clients.watches.keys());
+        field("total_blocking_keys", clients.keyWaits.keys());
+        field("total_blocking_keys_on_nokey", clients.keyWaits.keysThatFailOnLoss());
     }
 
     // ------------------------------------------------------------------ memory
@@ -238,6 +263,7 @@ final class InfoReport {
         field("allocator_allocated", metrics.allocated());
         field("allocator_active", metrics.active());
         field("allocator_resident", metrics.held());
+        zeros("allocator_muzzy");
         bytes("total_system_memory", MemoryUse.systemBytes());
         scripts();
         bytes("maxmemory", instance.settings.maxMemoryBytes);
@@ -258,6 +284,7 @@ final class InfoReport {
         field("mem_clients_normal", metrics.clients());
         zeros("mem_cluster_links", "mem_aof_buffer");
         field("mem_allocator", "jvm");
+        zeros("mem_overhead_db_hashtable_rehashing");
         // The GC frees deleted values, so no lazy free is ever pending.
         zeros("active_defrag_running", "lazyfree_pending_objects");
         field("lazyfreed_objects", stats.lazyFreedObjects);
@@ -387,12 +414,14 @@ final class InfoReport {
         field("sync_full", counts.full());
         field("sync_partial_ok", counts.partialOk());
         field("sync_partial_err", counts.partialErr());
+        field("expired_subkeys", stats.expiredFields);
         field("expired_keys", stats.expiredKeys);
         field("expired_stale_perc", "0.00");
         field("expired_time_cap_reached_count", stats.expiredTimeCapReached);
         field("expire_cycle_cpu_milliseconds", stats.expireCycleNanos / 1_000_000);
         field("evicted_keys", stats.evictedKeys);
         field("evicted_clients", stats.evictedClients);
+        zeros("evicted_scripts");
         field("total_eviction_exceeded_time", stats.evictionExceededMillis);
         field("current_eviction_exceeded_time", stats.currentEvictionExceededMillis(instance.clock.nowMillis()));
         field("keyspace_hits", stats.keyspaceHits);
@@ -421,12 +450,25 @@ final class InfoReport {
         field("total_writes_processed", stats.totalWritesProcessed);
         field("io_threaded_reads_processed", stats.ioThreadedReads);
         field("io_threaded_writes_processed", stats.ioThreadedWrites);
+        field("client_query_buffer_limit_disconnections", stats.inputLimitDisconnections);
+        field("client_output_buffer_limit_disconnections", stats.outputLimitDisconnections);
         zeros("reply_buffer_shrinks", "reply_buffer_expands");
-        field("slowlog_length", slowLog.size());
-        for (SlowLog.Slow latest : slowLog.newest(1)) {
+        eventLoop();
+        field("slowlog_length", commandLogs.slow().size());
+        for (CommandLog.Entry latest : commandLogs.slow().newest(1)) {
             field("slowlog_last_id", latest.id());
-            field("slowlog_last_usec", latest.micros());
+            field("slowlog_last_usec", latest.value());
         }
+    }
+
+    /** Only commands are timed, so both durations exclude the time spent on sockets and periodic work. */
+    private void eventLoop() {
+        long perSecond = stats.iterationRate.perSecond();
+        field("eventloop_cycles", stats.iterations);
+        field("eventloop_duration_sum", stats.commandNanos / 1000);
+        field("eventloop_duration_cmd_sum", stats.commandNanos / 1000);
+        field("instantaneous_eventloop_cycles_per_sec", perSecond);
+        field("instantaneous_eventloop_duration_usec", stats.commandMicrosRate.perSecond() / Math.max(1, perSecond));
     }
 
     private static String kilobytes(long bytesPerSecond) {

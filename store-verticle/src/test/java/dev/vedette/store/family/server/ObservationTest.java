@@ -71,7 +71,7 @@ class ObservationTest {
         waiting.command("CLIENT", "SETNAME", "waiter");
         client.command("SLOWLOG", "RESET");
         waiting.command("BLPOP", "q", "0");
-        assertEquals(1, server.store.slowLog.size(), "only SLOWLOG RESET");
+        assertEquals(1, server.store.commandLogs.slow().size(), "only SLOWLOG RESET");
         client.command("RPUSH", "q", "x");
         List<Reply> log = elements(client.command("SLOWLOG", "GET"));
         assertEquals(List.of("BLPOP", "q", "0"), words(log.get(0)));
