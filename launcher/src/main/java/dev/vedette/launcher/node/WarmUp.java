@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  *
  * <p>There are three servers: a master, its replica and one that runs {@link EveryCommand}. They use their own Vert.x
  * instance, a temporary directory, loopback ports and a random password, and leave nothing behind. The warm-up works a
- * third of the time and sleeps for the rest, and it slows down further while the machine is busy. A failure stops only
+ * third of the time and sleeps for the rest, and it slows down further while other processes are busy. A failure stops only
  * the warm-up.
  */
 public final class WarmUp {
@@ -111,7 +111,7 @@ public final class WarmUp {
         progress.accept("pending");
         return Thread.ofPlatform().daemon().name("vedette-warm-up").start(() -> {
             try {
-                SpareCpu cpu = new SpareCpu(Path.of("/proc/stat"), BUSY_WAIT_MAX);
+                SpareCpu cpu = new SpareCpu(Path.of("/proc"), BUSY_WAIT_MAX);
                 TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS);
                 if (ProcessLimits.descriptors() < DESCRIPTORS_MIN) {
                     progress.accept("off");

@@ -24,7 +24,7 @@ class WarmUpTest {
         Path forgotten = Files.createDirectory(temporary.resolve("vedette-warm-up1"));
         Files.writeString(forgotten.resolve("log"), "of a process that was killed");
         Files.setLastModifiedTime(forgotten, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
-        WarmUp.runOnce(temporary, new SpareCpu(Path.of("/proc/stat"), Duration.ZERO));
+        WarmUp.runOnce(temporary, new SpareCpu(Path.of("/proc"), Duration.ZERO));
         assertEquals(List.of(), files());
     }
 
