@@ -212,7 +212,7 @@ public final class HotKeysCommands {
 
     private static void ranking(Replies out, String name, List<TopKeys.Total> top, int divisor) {
         out.bulk(name);
-        out.array(2 * top.size());
+        out.array(2L * top.size());
         for (TopKeys.Total total : top) {
             out.bulk(total.key().bytes());
             out.integer(total.weight() / divisor);
