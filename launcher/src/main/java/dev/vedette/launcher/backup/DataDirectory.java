@@ -4,6 +4,7 @@ import static dev.vedette.launcher.backup.DurableFiles.name;
 import static dev.vedette.launcher.backup.DurableFiles.parent;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.vedette.file.Fsync;
 import dev.vedette.launcher.node.Folders;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.BytePath;
@@ -148,7 +149,7 @@ final class DataDirectory {
 
     private void createDirectory(Path created) throws IOException {
         DurableFiles.matchAccess(Files.createDirectory(created), directory);
-        DurableFiles.fsync(parent(created));
+        Fsync.parentOf(created);
     }
 
     /** Leaves the old file in place, so that the directory is never without an RDB file. */
@@ -159,10 +160,10 @@ final class DataDirectory {
             try {
                 Files.createLink(kept, dump);
             } catch (IOException | UnsupportedOperationException noHardLinks) {
-                DurableFiles.fsync(Files.copy(dump, kept));
+                Fsync.path(Files.copy(dump, kept));
             }
         }
-        DurableFiles.fsync(parent(kept));
+        Fsync.parentOf(kept);
     }
 
     private void rollBack(Path kept, List<Path> aofFiles, boolean hadDump, IOException cause) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.vedette.file.Fsync;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,13 +63,6 @@ final class DurableFiles {
         return path;
     }
 
-    /** Fsyncs a file or a directory. */
-    static void fsync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
-    }
-
     static void write(FileChannel file, ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             file.write(bytes);
@@ -91,23 +85,23 @@ final class DurableFiles {
 
     /** Fsyncs a finished file and renames it atomically, replacing any file of that name. */
     static void publish(Path finished, Path target) throws IOException {
-        fsync(finished);
+        Fsync.path(finished);
         Files.move(finished, target, ATOMIC_MOVE);
-        fsync(parent(target));
+        Fsync.parentOf(target);
     }
 
     /** Moves a file. Across file systems, the original is deleted only after the copy is fsynced. */
     static void move(Path file, Path target) throws IOException {
         try {
             Files.move(file, target, ATOMIC_MOVE);
-            fsync(parent(target));
+            Fsync.parentOf(target);
         } catch (AtomicMoveNotSupportedException otherFileSystem) {
             Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
-            fsync(target);
-            fsync(parent(target));
+            Fsync.path(target);
+            Fsync.parentOf(target);
             Files.delete(file);
         }
-        fsync(parent(file));
+        Fsync.parentOf(file);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.vedette.launcher.backup;
 
 import static dev.vedette.launcher.backup.DurableFiles.name;
 
+import dev.vedette.file.Fsync;
 import dev.vedette.launcher.system.DirectoryLock;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
@@ -97,7 +98,7 @@ public final class RestoreCommand extends Tool {
                 throw ToolException.usage(target + " is not a directory");
             }
             Files.createDirectories(target);
-            DurableFiles.fsync(DurableFiles.parent(target));
+            Fsync.parentOf(target);
         }
         DataDirectory data = new DataDirectory(target, config);
         try (DirectoryLock _ = ActiveServers.lockOut(target)) {

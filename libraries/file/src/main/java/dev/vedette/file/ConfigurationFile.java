@@ -111,9 +111,7 @@ public record ConfigurationFile(Path path) {
         } finally {
             Files.deleteIfExists(temp);
         }
-        try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-            entries.force(true);
-        }
+        Fsync.path(directory);
     }
 
     /** Makes the temporary file private until it gets the old file's permissions, because it may contain passwords. */

@@ -1,6 +1,7 @@
 package dev.vedette.store.appendonly;
 
 import dev.vedette.file.FileErrors;
+import dev.vedette.file.Fsync;
 import dev.vedette.store.thread.Scheduling;
 import dev.vedette.syntax.BytePath;
 import java.io.IOException;
@@ -146,8 +147,8 @@ final class DirectoryDisk implements Disk {
 
     @Override
     public void forceDirectory() throws IOException {
-        try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-            entries.force(true);
+        try {
+            Fsync.path(directory);
         } catch (IOException e) {
             throw FileErrors.at(directory, e);
         }

@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.file.FileErrors;
+import dev.vedette.file.Fsync;
 import dev.vedette.store.config.ConfigRewriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +92,7 @@ final class DumpFile implements SnapshotSink {
         }
         temporary.keep();
         try {
-            DumpReplacement.forceDirectory(file);
+            Fsync.parentOf(file);
         } catch (IOException e) {
             throw failed("fsyncFileDir", e);
         }

@@ -1,11 +1,9 @@
 package dev.vedette.store.snapshot;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -36,23 +34,5 @@ final class DumpReplacement {
         Files.move(temporary, dump, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         inPlace = number;
         return true;
-    }
-
-    /** Fsyncs a file. */
-    static void force(Path file) throws IOException {
-        try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            written.force(true);
-        }
-    }
-
-    /** Fsyncs the file's directory. Without this, a power loss can undo a rename. */
-    static void forceDirectory(Path file) throws IOException {
-        Path folder = file.getParent();
-        if (folder == null) {
-            throw new IllegalArgumentException("a dump needs an absolute path, not " + file);
-        }
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
-        }
     }
 }

@@ -4,6 +4,7 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.file.FileErrors;
+import dev.vedette.file.Fsync;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ public final class ReceivedDump {
     /** @param unwanted whether this server must leave no data on disk */
     private void install(Path dump, boolean unwanted) {
         try {
-            DumpReplacement.force(path);
+            Fsync.path(path);
             if (!place.put(path, dump, number)) {
                 return; // a newer dump is in place
             }
@@ -120,7 +121,7 @@ public final class ReceivedDump {
                         INFO, "Removing the RDB file obtained from the master. This replica has persistence disabled");
                 delete(dump);
             }
-            DumpReplacement.forceDirectory(dump);
+            Fsync.parentOf(dump);
         } catch (IOException e) {
             environment.log().log(
                     WARNING,

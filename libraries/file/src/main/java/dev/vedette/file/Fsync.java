@@ -1,0 +1,24 @@
+package dev.vedette.file;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** Fsyncs files and directories by path. Every call blocks. */
+public final class Fsync {
+
+    private Fsync() {}
+
+    /** Fsyncs a file's content and metadata, or a directory's entries. */
+    public static void path(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    /** Fsyncs the directory that contains the file. Without this, a power loss can undo a create, rename or delete. */
+    public static void parentOf(Path file) throws IOException {
+        path(Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file));
+    }
+}
