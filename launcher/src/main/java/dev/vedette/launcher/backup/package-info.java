@@ -5,7 +5,9 @@
  * exit status. Everything runs on the main thread and blocks; only the socket of a backup and the temporary server that
  * replays an AOF use an event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.launcher.backup;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

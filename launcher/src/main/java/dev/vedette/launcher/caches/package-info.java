@@ -5,7 +5,9 @@
  * lib/aot}, which the scripts in {@code bin/} pass to the JVM. This runs during the build, on package installation and
  * in the background after a first start. It never runs inside a server.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.launcher.caches;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

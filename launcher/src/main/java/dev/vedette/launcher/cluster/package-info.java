@@ -5,7 +5,9 @@
  * dev.vedette.wire.bus.NodeStatus} messages on its event bus. A standalone node loads none of these classes. Joining
  * runs on its own thread. The rest runs on the clustered instance's event loop, which is separate from the node's.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.launcher.cluster;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  * dev.vedette.launcher.config.CommandLine}, from which {@link dev.vedette.store.config.ServerConfig} is parsed. Main
  * thread only.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.launcher.config;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

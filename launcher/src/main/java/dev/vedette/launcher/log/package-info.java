@@ -4,7 +4,9 @@
  * <p>Input: {@link java.lang.System.Logger} calls from any thread. Output: one write per line to standard output or the
  * log file, and optionally to syslog. Nothing here writes to standard error.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.launcher.log;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

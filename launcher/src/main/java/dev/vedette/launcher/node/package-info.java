@@ -4,7 +4,9 @@
  * <p>Input: a parsed configuration. Output: futures that complete when the node is serving and when it has shut down.
  * Called from the main thread; a node's verticles share one event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.launcher.node;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,9 @@
  *
  * <p>Callable from any thread. OS errors are reported by return value, never thrown.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.launcher.system;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  * <p>Input: a file's complete new contents. Output: the fsynced file, or an exception with the old contents preserved.
  * All calls block, and calls for the same file must not overlap.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.file;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -14,7 +14,9 @@
  *
  * <p>Thread-safe. Only methods that take or return a {@link java.nio.file.Path} access the file system.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.syntax;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  * through one cursor per replica. The replication verticle's context owns the backlog. A slice's bytes never change, so
  * any thread may write it to a socket.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.replication.backlog;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

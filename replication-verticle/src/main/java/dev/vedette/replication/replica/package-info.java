@@ -7,7 +7,9 @@
  * and the master socket. The store's loader thread reads only from an {@link
  * dev.vedette.replication.replica.ArrivingSource}, which is thread-safe.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.replication.replica;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

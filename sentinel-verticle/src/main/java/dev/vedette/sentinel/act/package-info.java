@@ -5,7 +5,9 @@
  * event-bus records and script processes. The verticle's event loop owns this package; scripts are started on a worker
  * thread.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.sentinel.act;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

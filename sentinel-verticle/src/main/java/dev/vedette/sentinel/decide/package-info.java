@@ -102,7 +102,9 @@
  * Draft} class with the same fields. {@code with(draft -> ...)} copies the record into a draft, applies the change and
  * builds a new record. An update names only the fields that it changes, and a draft never escapes its record.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.sentinel.decide;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

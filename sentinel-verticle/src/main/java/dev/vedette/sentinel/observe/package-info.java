@@ -9,7 +9,9 @@
  * socket's local address. A rejected password must appear as a NOAUTH reply to PING, not as a failed connection. An
  * error reply must be distinguishable from a slow connection.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.sentinel.observe;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  * the write and fsync progress. {@link dev.vedette.store.appendonly.AppendOnlyFile} runs on the store's event loop; all file
  * I/O runs on other threads. The package knows nothing about commands or clients.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.appendonly;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  * dev.vedette.bus.local.ToReplication.ChangeBatch} per event-loop iteration. All writes reach replication through this
  * package, which does not interpret commands. Thread: the store's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.change;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  * <p>Input: clients' requests and key changes. Output: messages and invalidations in sessions' reply buffers, failed
  * transactions and ready keys. Thread: the store's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.client;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  *
  * <p>Input: a locale name and strings. Output: comparison results. Thread: the store's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.collation;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -9,7 +9,9 @@
  * Only {@code IoLoop}, {@code LoopSocket}, {@code ParsedRead.Encoder}, {@code SocketMove} and {@code CloseGuard} run
  * there, and they access neither sessions nor data.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.connection;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  * <p>Input: key changes from commands, expiry and eviction. Output: notifications to the client tables, and deletions
  * in the change stream. Thread: the store's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.dataset;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

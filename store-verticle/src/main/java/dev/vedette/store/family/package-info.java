@@ -6,7 +6,9 @@
  * <p>Input: a {@link dev.vedette.store.command.Call}. Output: one reply, and the changes reported to the call. Thread:
  * the store's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.family;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

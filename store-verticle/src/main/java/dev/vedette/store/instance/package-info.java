@@ -4,7 +4,9 @@
  * <p>Input: directives and the wall clock. Output: the current settings and time, and timers. Thread: the store's event
  * loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.instance;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

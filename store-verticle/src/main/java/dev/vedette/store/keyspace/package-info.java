@@ -8,7 +8,9 @@
  * <p>Thread: a keyspace belongs to its store verticle's event loop. A loader fills a separate keyspace on another
  * thread and then hands it over.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.keyspace;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

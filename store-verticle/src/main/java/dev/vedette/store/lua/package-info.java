@@ -15,7 +15,9 @@
  *       a script and the {@code lua_resume} that runs it; the sandbox's {@code pcall} uses a coroutine instead.
  * </ul>
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.lua;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  * <p>Input: /proc, /sys and JVM options. Output: limits and sizes. Nothing here depends on the rest of the store or
  * belongs to a particular thread.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.machine;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  * <p>Input: the sizes of the dataset, the clients and the process, and the memory limits. Output: used_memory,
  * evictions, and whether commands that need memory must be rejected. Thread: the store's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.memory;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  * dev.vedette.store.role.ReplicationReports}). Outputs: records for that verticle ({@link
  * dev.vedette.store.role.ReplicationOutbox}). Runs on the store's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.role;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

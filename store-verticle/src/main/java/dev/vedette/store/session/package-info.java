@@ -5,7 +5,9 @@
  * {@link dev.vedette.store.session.Session} with a Netty channel, and tests back it with a byte array. Thread: the
  * store's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.session;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  * <p>Inputs: a keyspace, or an RDB source. Outputs: RDB bytes, or a loaded keyspace. The scan runs on the store's event
  * loop; encoding and loading run on worker threads. The package knows nothing about commands, clients or replicas.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.snapshot;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

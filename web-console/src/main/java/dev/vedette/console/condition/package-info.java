@@ -5,7 +5,9 @@
  * dev.vedette.console.condition.Condition}, most severe first, and the {@link dev.vedette.console.condition.Headline}.
  * The rules are pure functions and may run on any thread.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.console.condition;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  *
  * <p>Thread: the console's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.console.inspect;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

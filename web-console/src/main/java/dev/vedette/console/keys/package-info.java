@@ -7,7 +7,9 @@
  *
  * <p>Thread: the console's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.console.keys;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,9 @@
  *
  * <p>State is captured on the console's event loop and rendered on a worker thread.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.console.metrics;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  *
  * <p>Thread: the console's event loop owns all mutable state.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.console.observe;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

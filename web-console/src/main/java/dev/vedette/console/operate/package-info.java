@@ -13,7 +13,9 @@
  *
  * <p>Thread: the console's event loop.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.console.operate;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

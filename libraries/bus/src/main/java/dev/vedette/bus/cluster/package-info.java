@@ -3,7 +3,9 @@
  * dev.vedette.wire.bus}. With a cluster secret, {@link dev.vedette.bus.cluster.ClusterBus} encrypts and authenticates
  * each record and rejects replays.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.bus.cluster;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

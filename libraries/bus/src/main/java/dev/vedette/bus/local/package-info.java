@@ -5,7 +5,9 @@
  * <p>Records are immutable. Sending a record transfers ownership of any {@link io.vertx.core.buffer.Buffer} in it to
  * the receiver.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.bus.local;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -15,7 +15,9 @@
  *
  * <p>Thread-safe, except for {@link dev.vedette.bus.seal.ReplayWindow}.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.bus.seal;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

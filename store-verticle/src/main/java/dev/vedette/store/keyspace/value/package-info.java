@@ -8,7 +8,9 @@
  *
  * <p>Thread: the event loop that owns the keyspace, or a loader that is filling a separate keyspace.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.store.keyspace.value;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;
