@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
 import dev.vedette.sentinel.config.ConfigReader;
 import dev.vedette.sentinel.config.SentinelSettings;
-import dev.vedette.store.config.Directive;
-import dev.vedette.store.config.Directives;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.XmlConfigBuilder;
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
 import dev.vedette.sentinel.config.ConfigReader;
-import dev.vedette.store.config.Directive;
-import dev.vedette.store.config.Directives;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;

@@ -1,4 +1,9 @@
-/** Configuration directives, shared by the store and the sentinel. */
+/**
+ * The directives of redis.conf and sentinel.conf: their names, types, bounds and defaults, and how a value is parsed,
+ * shown and rewritten.
+ *
+ * <p>Input: a directive's arguments. Output: an immutable value or an error text. Everything here is thread-safe.
+ */
 @NullMarked
 package dev.vedette.config;
 

@@ -1,5 +1,8 @@
 package dev.vedette.sentinel.config;
 
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
+import dev.vedette.config.ParsedValue;
 import dev.vedette.sentinel.config.SentinelSettings.Address;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
 import dev.vedette.syntax.BytePath;
@@ -201,9 +204,13 @@ public final class ConfigReader {
     private Optional<String> applyLine(List<String> words, int number, String line) throws Refusal {
         String name = ByteText.lower(words.getFirst());
         List<String> values = List.copyOf(words.subList(1, words.size()));
-        Optional<Directive> directive = Directive.named(name);
-        if (directive.isPresent()) {
-            return applyDirective(directive.get(), values);
+        Directive directive = Directives.find(name);
+        // Of Vedette's own directives, only tls-library applies to a sentinel.
+        if (directive != null && (!Directives.OWN.contains(name) || name.equals("tls-library"))) {
+            return applyDirective(directive, directive.split(values));
+        }
+        if (Directives.OBSOLETE.contains(name) && values.size() == 1) {
+            return Optional.empty();
         }
         switch (name) {
             case "include" -> {
@@ -226,11 +233,6 @@ public final class ConfigReader {
             case "loadmodule" -> {
                 return Optional.of("Can't load module " + line + ": Redis modules are not supported");
             }
-            case "list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands", "gopher-enabled" -> {
-                if (values.size() == 1) {
-                    return Optional.empty();
-                }
-            }
             case "sentinel" -> {
                 if (!values.isEmpty()) {
                     queue(new SentinelLine(values, number, line, depth > 0));
@@ -248,26 +250,14 @@ public final class ConfigReader {
 
     private Optional<String> applyDirective(Directive directive, List<String> given) {
         List<String> values = given;
-        if (directive.kind() == Directive.Kind.LIST
-                && given.size() == 1
-                && !given.getFirst().isEmpty()) {
-            List<String> split = Words.split(given.getFirst());
-            if (split == null) {
-                return Optional.of("Unbalanced quotes in configuration line");
-            }
-            values = split;
+        boolean isDir = directive.name().equals("dir");
+        if (directive.readLine(values, isDir ? directory : directive.defaultValue())
+                instanceof ParsedValue.Refused refused) {
+            return Optional.of(refused.reason());
         }
-        Optional<String> refused = directive.validate(values);
-        if (refused.isPresent()) {
-            return refused;
-        }
-        if (directive.name().equals("dir")) {
-            Path to = BytePath.resolve(directory, values.getFirst()).normalize();
-            if (!Files.isDirectory(to)) {
-                return Optional.of(Files.exists(to) ? "Not a directory" : "No such file or directory");
-            }
-            directory = to;
-            values = List.of(BytePath.text(to));
+        if (isDir) {
+            directory = BytePath.resolve(directory, values.getFirst()).normalize();
+            values = List.of(BytePath.text(directory));
         }
         directives.put(directive.name(), values);
         if (depth > 0) {
@@ -358,13 +348,13 @@ public final class ConfigReader {
             case "sentinel-user" -> sentinelUser = value.isEmpty() ? sentinelUser : value;
             case "sentinel-pass" -> sentinelPass = value.isEmpty() ? sentinelPass : value;
             case "deny-scripts-reconfig" -> {
-                if (!Directive.isYesOrNo(value)) {
+                if (!isYesOrNo(value)) {
                     return Optional.of("Please specify yes or no for the deny-scripts-reconfig options.");
                 }
                 denyScriptsReconfig = value.equalsIgnoreCase("yes");
             }
             case "resolve-hostnames", "announce-hostnames" -> {
-                if (!Directive.isYesOrNo(value)) {
+                if (!isYesOrNo(value)) {
                     return Optional.of("Please specify yes or no for the " + option + " option.");
                 }
                 if (option.equals("resolve-hostnames")) {
@@ -463,6 +453,10 @@ public final class ConfigReader {
         return Optional.empty();
     }
 
+    private static boolean isYesOrNo(String value) {
+        return value.equalsIgnoreCase("yes") || value.equalsIgnoreCase("no");
+    }
+
     /** Parses a leading integer like C's atoi: returns 0 if there are no digits. Saturates on overflow. */
     private static long leadingNumber(String text) {
         String number = text.strip();
@@ -545,9 +539,7 @@ public final class ConfigReader {
                 }
                 case "failover-emptied-master" -> {
                     failoverEmptied = value.equalsIgnoreCase("yes");
-                    return Directive.isYesOrNo(value)
-                            ? Optional.empty()
-                            : Optional.of("argument must be 'yes' or 'no'");
+                    return isYesOrNo(value) ? Optional.empty() : Optional.of("argument must be 'yes' or 'no'");
                 }
                 case "parallel-syncs" -> parallelSyncs = (int) leadingNumber(value);
                 case "notification-script" -> {

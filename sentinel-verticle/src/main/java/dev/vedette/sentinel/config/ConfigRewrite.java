@@ -1,5 +1,8 @@
 package dev.vedette.sentinel.config;
 
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
+import dev.vedette.config.Syntax;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
@@ -84,7 +87,7 @@ public final class ConfigRewrite {
         if (OTHER_NAMES.contains(name)) {
             return Optional.of(name);
         }
-        return Directive.named(name).map(Directive::name);
+        return Optional.ofNullable(Directives.find(name)).map(Directive::name);
     }
 
     private void put(String option, String line, boolean evenIfNew) {
@@ -104,21 +107,19 @@ public final class ConfigRewrite {
 
     private void writeDirectives(SentinelConfig config) {
         config.directives().forEach((name, values) -> {
-            Directive directive = Directive.named(name).orElseThrow(); // ConfigReader rejects unknown names
             if (config.included().contains(name) || (KEPT_WHERE_GIVEN.contains(name) && unused.containsKey(name))) {
                 return;
             }
-            String value = directive.write(values);
-            put(name, name + " " + value, !value.equals(defaultOf(directive)));
+            if (name.equals("dir")) {
+                put(name, "dir " + Quoting.quote(values.getFirst()), true);
+                return;
+            }
+            Directive directive = SentinelConfig.directive(name);
+            for (Syntax.RewriteLine line :
+                    directive.syntax().rewrite(name, config.value(name), directive.defaultValue())) {
+                put(name, line.text(), line.forced());
+            }
         });
-    }
-
-    private static @Nullable String defaultOf(Directive directive) {
-        @Nullable String defaultValue = directive.defaultValue();
-        if (defaultValue == null || directive.name().equals("dir")) {
-            return null;
-        }
-        return directive.kind() == Directive.Kind.TEXT ? Quoting.quote(defaultValue) : defaultValue;
     }
 
     private void writeUsers(SentinelConfig config) {

@@ -1,5 +1,8 @@
 package dev.vedette.sentinel.config;
 
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
+import dev.vedette.config.ParsedValue;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.wire.tls.TlsSettings;
 import java.nio.file.Path;
@@ -8,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -76,19 +80,30 @@ public record SentinelConfig(
 
     /** Returns {@code proto-max-bulk-len}, the maximum size of one argument. */
     public long maxBulkBytes() {
-        return bytes("proto-max-bulk-len");
+        return (Long) value("proto-max-bulk-len");
     }
 
     /** Returns {@code client-query-buffer-limit}, the maximum size of one incomplete request. */
     public long maxQueryBytes() {
-        return bytes("client-query-buffer-limit");
+        return (Long) value("client-query-buffer-limit");
     }
 
-    private long bytes(String name) {
-        return text(name)
-                .or(() -> Directive.named(name).map(Directive::defaultValue))
-                .flatMap(Directive::bytes)
-                .orElseThrow();
+    /** Returns the value of an ordinary directive, or its default, in CONFIG GET format. */
+    public String show(String name) {
+        return directive(name).syntax().show(value(name));
+    }
+
+    /** Returns the parsed value of a directive. ConfigReader has validated it. */
+    Object value(String name) {
+        Directive directive = directive(name);
+        @Nullable List<String> values = directives.get(name);
+        return values == null
+                ? directive.defaultValue()
+                : ((ParsedValue.Accepted) directive.readLine(values, directive.defaultValue())).value();
+    }
+
+    static Directive directive(String name) {
+        return Objects.requireNonNull(Directives.find(name), name);
     }
 
     /** Returns the seconds between checks for renewed certificates; 0 disables them. */
@@ -98,11 +113,7 @@ public record SentinelConfig(
 
     /** Returns the values of the {@code tls-*} directives. */
     public TlsSettings tls() {
-        return TlsSettings.of(
-                name -> text(name)
-                        .or(() -> Directive.named(name).map(Directive::defaultValue))
-                        .orElse(""),
-                this::resolve);
+        return TlsSettings.of(this::show, this::resolve);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.vedette.store.config;
 
-import dev.vedette.store.config.Directive.Trait;
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
@@ -89,16 +90,7 @@ final class ConfigReader {
         if (depth > 0) {
             config.addIncluded(directive);
         }
-        List<String> arguments = words.subList(1, words.size());
-        if (!directive.is(Trait.MULTI_ARG)) {
-            return arguments.size() == 1 ? config.readDirective(directive, arguments) : "wrong number of arguments";
-        }
-        if (arguments.size() == 1 && !arguments.getFirst().isEmpty()) {
-            // Split a single argument, so that the command line can use --save "60 1".
-            List<String> inner = Words.split(arguments.getFirst());
-            return config.readDirective(directive, inner == null ? List.of() : inner);
-        }
-        return config.readDirective(directive, arguments);
+        return config.readDirective(directive, directive.split(words.subList(1, words.size())));
     }
 
     private void readOther(ConfigLine line) throws FatalConfigException {

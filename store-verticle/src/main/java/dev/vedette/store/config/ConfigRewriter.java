@@ -1,7 +1,9 @@
 package dev.vedette.store.config;
 
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
+import dev.vedette.config.Syntax.RewriteLine;
 import dev.vedette.file.ConfigurationFile;
-import dev.vedette.store.config.Syntax.RewriteLine;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
 import dev.vedette.syntax.Quoting;

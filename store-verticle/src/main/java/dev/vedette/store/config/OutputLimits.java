@@ -1,11 +1,18 @@
 package dev.vedette.store.config;
 
+import dev.vedette.config.CompoundSyntax.OutputBufferLimits;
+
 /** The {@code client-output-buffer-limit} settings of the three client classes. */
 public record OutputLimits(OutputLimit normal, OutputLimit replica, OutputLimit pubsub) {
 
     /** Redis's default limits. */
-    public static final OutputLimits DEFAULT = new OutputLimits(
-            new OutputLimit(0, 0, 0),
-            new OutputLimit(256L << 20, 64L << 20, 60),
-            new OutputLimit(32L << 20, 8L << 20, 60));
+    public static final OutputLimits DEFAULT = of(OutputBufferLimits.DEFAULT);
+
+    static OutputLimits of(OutputBufferLimits.Limits limits) {
+        return new OutputLimits(of(limits.normal()), of(limits.replica()), of(limits.pubsub()));
+    }
+
+    private static OutputLimit of(OutputBufferLimits.Limit limit) {
+        return new OutputLimit(limit.hardBytes(), limit.softBytes(), limit.softSeconds());
+    }
 }

@@ -1,6 +1,10 @@
 package dev.vedette.store.config;
 
-import dev.vedette.store.config.Directive.Trait;
+import dev.vedette.config.CompoundSyntax;
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directive.Trait;
+import dev.vedette.config.Directives;
+import dev.vedette.config.ParsedValue;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
@@ -141,12 +145,16 @@ public final class ServerConfig {
 
     /** Returns the {@code save} rules in the configured order. An empty list disables automatic saving. */
     public List<SavePoint> savePoints() {
-        return CompoundSyntax.SavePoints.points(value("save"));
+        List<SavePoint> points = new ArrayList<>();
+        for (CompoundSyntax.SavePoints.Point point : CompoundSyntax.SavePoints.points(value("save"))) {
+            points.add(new SavePoint(point.seconds(), point.changes()));
+        }
+        return points;
     }
 
     /** Returns {@code client-output-buffer-limit}. */
     public OutputLimits outputLimits() {
-        return (OutputLimits) value("client-output-buffer-limit");
+        return OutputLimits.of((CompoundSyntax.OutputBufferLimits.Limits) value("client-output-buffer-limit"));
     }
 
     /** Returns the {@code bind} addresses as written, including the {@code -} prefix of optional ones. */
@@ -160,7 +168,8 @@ public final class ServerConfig {
 
     /** Returns the {@code replicaof} address, or null if this node is a master. */
     public @Nullable MasterAddress master() {
-        return ((CompoundSyntax.ReplicaOf.Master) value("replicaof")).address();
+        CompoundSyntax.ReplicaOf.Master master = (CompoundSyntax.ReplicaOf.Master) value("replicaof");
+        return master.host() == null ? null : new MasterAddress(master.host(), master.port());
     }
 
     /**
@@ -405,7 +414,11 @@ public final class ServerConfig {
 
     /** Records the master set by REPLICAOF, or null for none, so that CONFIG REWRITE persists it. */
     public void setMaster(@Nullable MasterAddress master) {
-        values.put(directive("replicaof"), new CompoundSyntax.ReplicaOf.Master(master));
+        values.put(
+                directive("replicaof"),
+                master == null
+                        ? CompoundSyntax.ReplicaOf.NONE
+                        : new CompoundSyntax.ReplicaOf.Master(master.host(), master.port()));
     }
 
     // ---- for this package ------------------------------------------------------------------------------------------
@@ -418,7 +431,7 @@ public final class ServerConfig {
     String readDirective(Directive directive, List<String> words) {
         Object current = valueOf(directive);
         // Avoid a switch over the sealed type: its bootstrap adds a few milliseconds to startup.
-        ParsedValue read = directive.syntax().read(words, current);
+        ParsedValue read = directive.readLine(words, current);
         if (read instanceof ParsedValue.Refused refused) {
             return refused.reason();
         }
@@ -432,7 +445,8 @@ public final class ServerConfig {
         boolean reset =
                 !savePointsRead || (words.size() == 1 && words.getFirst().isEmpty());
         savePointsRead = true;
-        List<SavePoint> points = new ArrayList<>(reset ? List.of() : CompoundSyntax.SavePoints.points(current));
+        List<CompoundSyntax.SavePoints.Point> points =
+                new ArrayList<>(reset ? List.of() : CompoundSyntax.SavePoints.points(current));
         points.addAll(CompoundSyntax.SavePoints.points(read));
         return List.copyOf(points);
     }

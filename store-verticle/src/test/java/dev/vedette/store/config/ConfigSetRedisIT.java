@@ -3,6 +3,8 @@ package dev.vedette.store.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.testkit.RealRedis;

@@ -6,14 +6,14 @@ import static dev.vedette.store.command.CommandFlag.LOADING;
 import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
 import static dev.vedette.store.command.CommandFlag.STALE;
 
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.config.ConfigRewriter;
-import dev.vedette.store.config.Directive;
-import dev.vedette.store.config.Directives;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.instance.Endpoints;

@@ -1,4 +1,4 @@
-package dev.vedette.store.config;
+package dev.vedette.config;
 
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
  * <p>Values are immutable: Boolean, Long and String for the plain types, records and lists for the others. Parsing the
  * output of {@link #show} yields an equal value.
  */
-interface Syntax {
+public interface Syntax {
 
     /**
      * Parses the arguments that follow the directive's name.

@@ -1,18 +1,18 @@
-package dev.vedette.store.config;
+package dev.vedette.config;
 
-import static dev.vedette.store.config.Directive.Trait.HIDDEN;
-import static dev.vedette.store.config.Directive.Trait.IMMUTABLE;
-import static dev.vedette.store.config.Directive.Trait.MULTI_ARG;
-import static dev.vedette.store.config.Directive.Trait.NO_EFFECT;
-import static dev.vedette.store.config.Directive.checkedText;
-import static dev.vedette.store.config.Directive.choice;
-import static dev.vedette.store.config.Directive.integer;
-import static dev.vedette.store.config.Directive.memory;
-import static dev.vedette.store.config.Directive.optionalText;
-import static dev.vedette.store.config.Directive.special;
-import static dev.vedette.store.config.Directive.text;
-import static dev.vedette.store.config.Directive.unsigned;
-import static dev.vedette.store.config.Directive.yesNo;
+import static dev.vedette.config.Directive.Trait.HIDDEN;
+import static dev.vedette.config.Directive.Trait.IMMUTABLE;
+import static dev.vedette.config.Directive.Trait.MULTI_ARG;
+import static dev.vedette.config.Directive.Trait.NO_EFFECT;
+import static dev.vedette.config.Directive.checkedText;
+import static dev.vedette.config.Directive.choice;
+import static dev.vedette.config.Directive.integer;
+import static dev.vedette.config.Directive.memory;
+import static dev.vedette.config.Directive.optionalText;
+import static dev.vedette.config.Directive.special;
+import static dev.vedette.config.Directive.text;
+import static dev.vedette.config.Directive.unsigned;
+import static dev.vedette.config.Directive.yesNo;
 
 import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;

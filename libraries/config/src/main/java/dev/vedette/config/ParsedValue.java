@@ -1,7 +1,7 @@
-package dev.vedette.store.config;
+package dev.vedette.config;
 
 /** The result of parsing a directive's arguments: a value or an error. */
-sealed interface ParsedValue {
+public sealed interface ParsedValue {
 
     /** A valid, immutable value of the type that the directive's {@link Syntax} defines. */
     record Accepted(Object value) implements ParsedValue {}

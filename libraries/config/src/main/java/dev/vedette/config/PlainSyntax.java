@@ -1,4 +1,4 @@
-package dev.vedette.store.config;
+package dev.vedette.config;
 
 import dev.vedette.syntax.Quoting;
 import java.math.BigInteger;

@@ -1,8 +1,10 @@
-package dev.vedette.store.config;
+package dev.vedette.config;
 
+import dev.vedette.syntax.Words;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -159,11 +161,32 @@ public final class Directive {
         return syntax.show(defaultValue);
     }
 
-    Object defaultValue() {
+    public Object defaultValue() {
         return defaultValue;
     }
 
-    Syntax syntax() {
+    /**
+     * Parses the arguments of a line in a configuration file.
+     *
+     * @param current the current value, for directives that change only part of it
+     */
+    public ParsedValue readLine(List<String> arguments, Object current) {
+        return is(Trait.MULTI_ARG) || arguments.size() == 1
+                ? syntax.read(arguments, current)
+                : ParsedValue.refused("wrong number of arguments");
+    }
+
+    /** Splits a single argument of a multi-argument directive, so that the command line can use --save "60 1". */
+    public List<String> split(List<String> arguments) {
+        if (!is(Trait.MULTI_ARG)
+                || arguments.size() != 1
+                || arguments.getFirst().isEmpty()) {
+            return arguments;
+        }
+        return Objects.requireNonNullElse(Words.split(arguments.getFirst()), List.of());
+    }
+
+    public Syntax syntax() {
         return syntax;
     }
 

@@ -1,5 +1,6 @@
-package dev.vedette.store.config;
+package dev.vedette.config;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
@@ -11,23 +12,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Syntaxes for directives whose value is more complex than a single word or number. */
-sealed interface CompoundSyntax extends Syntax {
+public sealed interface CompoundSyntax extends Syntax {
 
-    /** {@code save seconds changes ...}; the value is a list of {@link SavePoint}. */
+    /** {@code save seconds changes ...}; the value is a list of {@link Point}. */
     record SavePoints() implements CompoundSyntax {
+
+        /** One save rule. */
+        public record Point(long seconds, int changes) {}
+
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() == 1 && words.getFirst().isEmpty()) {
                 return ParsedValue.accepted(List.of());
             }
-            List<SavePoint> points = new ArrayList<>();
+            List<Point> points = new ArrayList<>();
             for (int i = 0; i + 1 < words.size(); i += 2) {
                 Long seconds = wholeNumber(words.get(i));
                 Long changes = wholeNumber(words.get(i + 1));
                 if (seconds == null || changes == null || seconds < 1 || changes < 0) {
                     return ParsedValue.refused("Invalid save parameters");
                 }
-                points.add(new SavePoint(seconds, (int) Math.min(changes, Integer.MAX_VALUE)));
+                points.add(new Point(seconds, (int) Math.min(changes, Integer.MAX_VALUE)));
             }
             return words.size() % 2 != 0
                     ? ParsedValue.refused("Invalid save parameters")
@@ -37,7 +42,7 @@ sealed interface CompoundSyntax extends Syntax {
         @Override
         public String show(Object value) {
             List<String> shown = new ArrayList<>();
-            for (SavePoint point : points(value)) {
+            for (Point point : points(value)) {
                 shown.add(point.seconds() + " " + point.changes());
             }
             return String.join(" ", shown);
@@ -46,7 +51,7 @@ sealed interface CompoundSyntax extends Syntax {
         @Override
         public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
             List<RewriteLine> lines = new ArrayList<>();
-            for (SavePoint point : points(value)) {
+            for (Point point : points(value)) {
                 lines.add(new RewriteLine(name + " " + point.seconds() + " " + point.changes(), true));
             }
             return lines.isEmpty() ? List.of(new RewriteLine(name + " \"\"", true)) : lines;
@@ -61,19 +66,29 @@ sealed interface CompoundSyntax extends Syntax {
         }
 
         @SuppressWarnings("unchecked")
-        static List<SavePoint> points(Object value) {
-            return (List<SavePoint>) value;
+        public static List<Point> points(Object value) {
+            return (List<Point>) value;
         }
     }
 
-    /** {@code client-output-buffer-limit class hard soft seconds ...}; the value is {@link OutputLimits}. */
+    /** {@code client-output-buffer-limit class hard soft seconds ...}; the value is {@link Limits}. */
     record OutputBufferLimits() implements CompoundSyntax {
+
+        /** The limits of one client class. */
+        public record Limit(long hardBytes, long softBytes, int softSeconds) {}
+
+        /** The limits of the three client classes. */
+        public record Limits(Limit normal, Limit replica, Limit pubsub) {}
+
+        public static final Limits DEFAULT = new Limits(
+                new Limit(0, 0, 0), new Limit(256L << 20, 64L << 20, 60), new Limit(32L << 20, 8L << 20, 60));
+
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() % 4 != 0) {
                 return ParsedValue.refused("Wrong number of arguments in buffer limit configuration.");
             }
-            OutputLimits limits = (OutputLimits) current;
+            Limits limits = (Limits) current;
             for (int i = 0; i < words.size(); i += 4) {
                 String type = ByteText.lower(words.get(i));
                 if (!type.equals("normal")
@@ -89,11 +104,11 @@ sealed interface CompoundSyntax extends Syntax {
                     return ParsedValue.refused(
                             "Error in hard, soft or soft_seconds setting in buffer limit configuration.");
                 }
-                OutputLimit limit = new OutputLimit(hard, soft, seconds.intValue());
+                Limit limit = new Limit(hard, soft, seconds.intValue());
                 limits = switch (type) {
-                    case "normal" -> new OutputLimits(limit, limits.replica(), limits.pubsub());
-                    case "pubsub" -> new OutputLimits(limits.normal(), limits.replica(), limit);
-                    default -> new OutputLimits(limits.normal(), limit, limits.pubsub());
+                    case "normal" -> new Limits(limit, limits.replica(), limits.pubsub());
+                    case "pubsub" -> new Limits(limits.normal(), limits.replica(), limit);
+                    default -> new Limits(limits.normal(), limit, limits.pubsub());
                 };
             }
             return ParsedValue.accepted(limits);
@@ -101,27 +116,27 @@ sealed interface CompoundSyntax extends Syntax {
 
         @Override
         public String show(Object value) {
-            OutputLimits limits = (OutputLimits) value;
+            Limits limits = (Limits) value;
             return "normal " + show(limits.normal()) + " slave " + show(limits.replica()) + " pubsub "
                     + show(limits.pubsub());
         }
 
-        private static String show(OutputLimit limit) {
+        private static String show(Limit limit) {
             return Long.toUnsignedString(limit.hardBytes()) + " " + Long.toUnsignedString(limit.softBytes()) + " "
                     + limit.softSeconds();
         }
 
         @Override
         public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
-            OutputLimits limits = (OutputLimits) value;
-            OutputLimits defaults = (OutputLimits) defaultValue;
+            Limits limits = (Limits) value;
+            Limits defaults = (Limits) defaultValue;
             return List.of(
                     line(name + " normal ", limits.normal(), defaults.normal()),
                     line(name + " replica ", limits.replica(), defaults.replica()),
                     line(name + " pubsub ", limits.pubsub(), defaults.pubsub()));
         }
 
-        private static RewriteLine line(String start, OutputLimit limit, OutputLimit defaultLimit) {
+        private static RewriteLine line(String start, Limit limit, Limit defaultLimit) {
             return new RewriteLine(
                     start + PlainSyntax.Numeric.bytesWithUnit(limit.hardBytes()) + " "
                             + PlainSyntax.Numeric.bytesWithUnit(limit.softBytes()) + " " + limit.softSeconds(),
@@ -240,10 +255,10 @@ sealed interface CompoundSyntax extends Syntax {
     /** {@code replicaof host port} or {@code no one}; the value is a {@link Master}. */
     record ReplicaOf() implements CompoundSyntax {
 
-        /** The configured master. The address is null if this node is a master itself. */
-        record Master(@Nullable MasterAddress address) {}
+        /** The configured master. The host is null if this node is a master itself. */
+        public record Master(@Nullable String host, int port) {}
 
-        static final Master NONE = new Master(null);
+        public static final Master NONE = new Master(null, 0);
 
         @Override
         public ParsedValue read(List<String> words, Object current) {
@@ -257,13 +272,13 @@ sealed interface CompoundSyntax extends Syntax {
             if (port == null || port < 0 || port > 65535) {
                 return ParsedValue.refused("Invalid master port");
             }
-            return ParsedValue.accepted(new Master(new MasterAddress(words.getFirst(), port.intValue())));
+            return ParsedValue.accepted(new Master(words.getFirst(), port.intValue()));
         }
 
         @Override
         public String show(Object value) {
-            MasterAddress address = ((Master) value).address();
-            return address == null ? "" : address.host() + " " + address.port();
+            Master master = (Master) value;
+            return master.host() == null ? "" : master.host() + " " + master.port();
         }
 
         @Override
@@ -352,7 +367,7 @@ sealed interface CompoundSyntax extends Syntax {
             try {
                 return ParsedValue.accepted(wanted.toRealPath());
             } catch (IOException vanished) {
-                return ParsedValue.refused(ConfigRewriter.reason(vanished));
+                return ParsedValue.refused(ConfigurationFile.reason(vanished));
             }
         }
 

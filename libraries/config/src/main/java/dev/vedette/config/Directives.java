@@ -1,24 +1,25 @@
-package dev.vedette.store.config;
+package dev.vedette.config;
 
-import static dev.vedette.store.config.Directive.Trait.DENY_LOADING;
-import static dev.vedette.store.config.Directive.Trait.HIDDEN;
-import static dev.vedette.store.config.Directive.Trait.IMMUTABLE;
-import static dev.vedette.store.config.Directive.Trait.MULTI_ARG;
-import static dev.vedette.store.config.Directive.Trait.NO_EFFECT;
-import static dev.vedette.store.config.Directive.Trait.PROTECTED;
-import static dev.vedette.store.config.Directive.Trait.SENSITIVE;
-import static dev.vedette.store.config.Directive.Trait.VOLATILE;
-import static dev.vedette.store.config.Directive.checkedText;
-import static dev.vedette.store.config.Directive.choice;
-import static dev.vedette.store.config.Directive.integer;
-import static dev.vedette.store.config.Directive.memory;
-import static dev.vedette.store.config.Directive.optionalText;
-import static dev.vedette.store.config.Directive.special;
-import static dev.vedette.store.config.Directive.text;
-import static dev.vedette.store.config.Directive.unsigned;
-import static dev.vedette.store.config.Directive.yesNo;
+import static dev.vedette.config.Directive.Trait.DENY_LOADING;
+import static dev.vedette.config.Directive.Trait.HIDDEN;
+import static dev.vedette.config.Directive.Trait.IMMUTABLE;
+import static dev.vedette.config.Directive.Trait.MULTI_ARG;
+import static dev.vedette.config.Directive.Trait.NO_EFFECT;
+import static dev.vedette.config.Directive.Trait.PROTECTED;
+import static dev.vedette.config.Directive.Trait.SENSITIVE;
+import static dev.vedette.config.Directive.Trait.VOLATILE;
+import static dev.vedette.config.Directive.checkedText;
+import static dev.vedette.config.Directive.choice;
+import static dev.vedette.config.Directive.integer;
+import static dev.vedette.config.Directive.memory;
+import static dev.vedette.config.Directive.optionalText;
+import static dev.vedette.config.Directive.special;
+import static dev.vedette.config.Directive.text;
+import static dev.vedette.config.Directive.unsigned;
+import static dev.vedette.config.Directive.yesNo;
 
-import dev.vedette.store.config.PlainSyntax.Notation;
+import dev.vedette.config.CompoundSyntax.SavePoints.Point;
+import dev.vedette.config.PlainSyntax.Notation;
 import dev.vedette.syntax.ByteText;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * of later versions ({@link LaterDirectives}). {@link #OWN} lists the directives specific to Vedette.
  *
  * <p>Directives for unimplemented features are still accepted, reported and rewritten, so that a Redis configuration
- * file works unchanged. Each is either marked {@link Directive.Trait#NO_EFFECT} or handled by {@link MissingFeatures}.
+ * file works unchanged. Each is either marked {@link Directive.Trait#NO_EFFECT} or reported by the server at startup.
  */
 public final class Directives {
 
@@ -79,7 +80,7 @@ public final class Directives {
             special(
                     "client-output-buffer-limit",
                     new CompoundSyntax.OutputBufferLimits(),
-                    OutputLimits.DEFAULT,
+                    CompoundSyntax.OutputBufferLimits.DEFAULT,
                     MULTI_ARG),
             memory("proto-max-bulk-len", 512 * MIB, false, MIB, LONG_MAX),
             integer("io-threads", 1, 1, 128, IMMUTABLE),
@@ -215,7 +216,7 @@ public final class Directives {
             special(
                     "save",
                     new CompoundSyntax.SavePoints(),
-                    List.of(new SavePoint(3600, 1), new SavePoint(300, 100), new SavePoint(60, 10000)),
+                    List.of(new Point(3600, 1), new Point(300, 100), new Point(60, 10000)),
                     MULTI_ARG),
             checkedText("dbfilename", "dump.rdb", Directives::badDbFilename, PROTECTED),
             yesNo("rdbcompression", true),
@@ -316,7 +317,7 @@ public final class Directives {
             Stream.concat(OF_REDIS_7_0.stream(), LaterDirectives.ALL.stream()).toList();
 
     /** Obsolete single-argument directives, which are accepted and ignored. */
-    static final Set<String> OBSOLETE =
+    public static final Set<String> OBSOLETE =
             Set.of("list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands", "gopher-enabled");
 
     private static final Map<String, Directive> BY_NAME = byName();
