@@ -1,6 +1,6 @@
 package dev.vedette.store;
 
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.Args;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Session;
 import dev.vedette.wire.resp.Reply;

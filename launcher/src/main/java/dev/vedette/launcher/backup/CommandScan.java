@@ -1,11 +1,11 @@
 package dev.vedette.launcher.backup;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandSyntax;
 import dev.vedette.launcher.backup.FileReport.Damage;
 import dev.vedette.launcher.backup.FileReport.Kind;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.AofReader;
-import dev.vedette.store.family.server.CommandSyntax;
-import dev.vedette.store.session.Args;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import java.io.IOException;

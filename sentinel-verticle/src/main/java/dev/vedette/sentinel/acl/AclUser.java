@@ -1,9 +1,9 @@
 package dev.vedette.sentinel.acl;
 
-import dev.vedette.syntax.AclRule;
+import dev.vedette.acl.AclRule;
+import dev.vedette.acl.PasswordHash;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
-import dev.vedette.syntax.PasswordHash;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

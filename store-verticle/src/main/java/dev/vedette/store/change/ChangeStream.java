@@ -1,7 +1,7 @@
 package dev.vedette.store.change;
 
-import dev.vedette.store.keyspace.Decimals;
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.Args;
+import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.IntSupplier;

@@ -1,6 +1,6 @@
 package dev.vedette.store.client;
 
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.Args;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.TrackingMode;
 import dev.vedette.store.session.Transaction;

@@ -1,8 +1,8 @@
 package dev.vedette.store.client;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.WatchList;

@@ -1,6 +1,6 @@
 package dev.vedette.store.command;
 
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.Args;
 import dev.vedette.store.session.Session;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,10 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.instance.Instance;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;
 import java.util.List;

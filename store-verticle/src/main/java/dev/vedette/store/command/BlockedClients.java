@@ -1,12 +1,12 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.client.KeyWaits;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.instance.Timers;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.ValueType;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.WatchedKey;

@@ -1,5 +1,7 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.KeyWaits;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Settings;
@@ -11,7 +13,6 @@ import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.memory.MemoryHeadroom;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;
 import java.util.List;

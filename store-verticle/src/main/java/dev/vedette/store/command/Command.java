@@ -1,6 +1,9 @@
 package dev.vedette.store.command;
 
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.KeySpec;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -55,7 +58,7 @@ public final class Command {
     /** Identifies sensitive arguments, which MONITOR and SLOWLOG show as {@code (redacted)}. */
     @FunctionalInterface
     public interface Secrets {
-        boolean hides(dev.vedette.store.session.Args args, int argument);
+        boolean hides(dev.vedette.commands.Args args, int argument);
     }
 
     private final String name;
@@ -370,7 +373,7 @@ public final class Command {
     }
 
     /** Returns whether the argument is sensitive and must be shown as {@code (redacted)}. */
-    public boolean isSecret(dev.vedette.store.session.Args args, int argument) {
+    public boolean isSecret(dev.vedette.commands.Args args, int argument) {
         return secrets != null && secrets.hides(args, argument);
     }
 

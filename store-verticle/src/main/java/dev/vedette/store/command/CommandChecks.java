@@ -1,6 +1,8 @@
 package dev.vedette.store.command;
 
 import dev.vedette.bus.local.ToStore.LinkState;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.Tracking;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;

@@ -1,12 +1,14 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.client.Tracking;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.ExpiryMode;
 import dev.vedette.store.memory.MemoryState;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import java.util.ArrayList;
 import java.util.List;

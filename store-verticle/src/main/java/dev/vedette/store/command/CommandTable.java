@@ -1,6 +1,6 @@
 package dev.vedette.store.command;
 
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.Args;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

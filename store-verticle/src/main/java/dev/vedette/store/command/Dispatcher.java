@@ -1,11 +1,12 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.memory.Eviction;
 import dev.vedette.store.memory.MemoryState;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.Transaction;
 import dev.vedette.store.stats.ServerStats;

@@ -1,5 +1,7 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.file.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.session.Replies;
 import java.util.Locale;
 

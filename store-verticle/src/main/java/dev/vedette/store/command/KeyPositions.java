@@ -1,6 +1,7 @@
 package dev.vedette.store.command;
 
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.KeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

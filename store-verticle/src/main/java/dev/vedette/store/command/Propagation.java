@@ -1,7 +1,8 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.change.ChangeStream;
-import dev.vedette.store.session.Args;
 import org.jspecify.annotations.Nullable;
 
 /**

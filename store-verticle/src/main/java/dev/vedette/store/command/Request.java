@@ -1,7 +1,8 @@
 package dev.vedette.store.command;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Doubles;
 import dev.vedette.store.session.Replies;
 

@@ -1,6 +1,6 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.Args;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,10 +1,10 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.net.AcceptPause;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.dataset.Dataset;

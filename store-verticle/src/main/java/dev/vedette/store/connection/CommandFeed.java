@@ -1,8 +1,8 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Session;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.session.Args;
+import dev.vedette.commands.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;

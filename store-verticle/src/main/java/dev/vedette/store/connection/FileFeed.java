@@ -1,9 +1,9 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.instance.Clock;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Session;
 import io.vertx.core.Future;

@@ -1,5 +1,6 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.keyspace.Database;
@@ -7,7 +8,6 @@ import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.ValueType;
-import dev.vedette.store.session.Args;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

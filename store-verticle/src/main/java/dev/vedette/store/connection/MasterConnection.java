@@ -1,9 +1,9 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.ReplicationOutbox;

@@ -1,8 +1,8 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandTable;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.thread.Mailbox;
 import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;

@@ -1,8 +1,8 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.keyspace.Decimals;
+import dev.vedette.commands.Args;
 import dev.vedette.store.keyspace.StringValue;
-import dev.vedette.store.session.Args;
+import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Words;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@
  * Client networking: accepting connections, parsing commands and sending replies.
  *
  * <p>Input: bytes from TCP and Unix sockets, read directly from the Netty pipeline. Output: {@link
- * dev.vedette.store.session.Args} for the dispatcher, and replies, with one write and one flush per batch read. A
+ * dev.vedette.commands.Args} for the dispatcher, and replies, with one write and one flush per batch read. A
  * replica's connection is handed over to the replication verticle.
  *
  * <p>Thread: the store's event loop owns every connection. Under load, sockets move to I/O loops ({@code IoThreads}).

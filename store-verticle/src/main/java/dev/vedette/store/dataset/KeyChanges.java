@@ -1,5 +1,6 @@
 package dev.vedette.store.dataset;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.client.KeyWaits;
 import dev.vedette.store.client.PubSub;
@@ -11,7 +12,6 @@ import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.KeyspaceListener;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.ValueType;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.stats.ServerStats;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -3,6 +3,7 @@ package dev.vedette.store.keyspace;
 import static dev.vedette.store.keyspace.NativeMemory.ALL;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
+import dev.vedette.syntax.Decimals;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;

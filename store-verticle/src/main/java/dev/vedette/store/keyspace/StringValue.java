@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace;
 
+import dev.vedette.syntax.Decimals;
 import java.util.Arrays;
 
 /**

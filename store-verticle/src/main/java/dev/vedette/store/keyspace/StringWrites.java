@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace;
 
+import dev.vedette.syntax.Decimals;
 import java.util.Arrays;
 
 /** Writes string values to a {@link Database}: packed into a cell if they fit, and in place if possible. */

@@ -1,5 +1,6 @@
 package dev.vedette.store.role;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.KeyPositions;
@@ -7,7 +8,6 @@ import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.ExpiryMode;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.WatchedKey;

@@ -2,12 +2,12 @@ package dev.vedette.store.role;
 
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;

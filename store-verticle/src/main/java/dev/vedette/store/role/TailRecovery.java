@@ -3,15 +3,15 @@ package dev.vedette.store.role;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.appendonly.ReplicaAddress;
 import dev.vedette.store.appendonly.StoredPosition;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.instance.Instance;
-import dev.vedette.store.session.Args;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.Reply;

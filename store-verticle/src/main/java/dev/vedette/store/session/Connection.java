@@ -1,5 +1,6 @@
 package dev.vedette.store.session;
 
+import dev.vedette.commands.Args;
 import org.jspecify.annotations.Nullable;
 
 /** The transport of a session: a socket, or a byte array in tests. Thread: the store's event loop. */

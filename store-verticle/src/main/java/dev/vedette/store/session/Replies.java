@@ -1,8 +1,8 @@
 package dev.vedette.store.session;
 
-import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.StringValue;
+import dev.vedette.syntax.Decimals;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;

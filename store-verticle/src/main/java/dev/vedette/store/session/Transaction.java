@@ -1,5 +1,6 @@
 package dev.vedette.store.session;
 
+import dev.vedette.commands.Args;
 import java.util.ArrayList;
 import java.util.List;
 

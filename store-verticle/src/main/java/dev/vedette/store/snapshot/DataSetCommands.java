@@ -1,6 +1,5 @@
 package dev.vedette.store.snapshot;
 
-import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.StringValue;
 import dev.vedette.store.keyspace.Value;
@@ -8,6 +7,7 @@ import dev.vedette.store.keyspace.value.HashValue;
 import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.keyspace.value.SetValue;
 import dev.vedette.store.keyspace.value.SortedSetValue;
+import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbSink;
 import java.io.IOException;

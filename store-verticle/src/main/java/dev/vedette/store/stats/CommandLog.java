@@ -1,7 +1,7 @@
 package dev.vedette.store.stats;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

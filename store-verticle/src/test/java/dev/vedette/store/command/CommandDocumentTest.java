@@ -2,6 +2,7 @@ package dev.vedette.store.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.MemoryServer;
 import java.io.IOException;
 import java.nio.file.Files;

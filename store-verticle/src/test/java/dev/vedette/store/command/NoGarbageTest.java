@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import dev.vedette.commands.Args;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.session.Args;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.RespEncoder;
 import java.lang.management.ManagementFactory;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.CommandTable;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.thread.Mailbox;
 import dev.vedette.wire.resp.RespEncoder;
 import io.netty.buffer.ByteBuf;

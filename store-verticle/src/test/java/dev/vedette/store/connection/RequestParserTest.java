@@ -3,8 +3,8 @@ package dev.vedette.store.connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.connection.RequestParser.Found;
-import dev.vedette.store.session.Args;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package dev.vedette.store.memory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.machine.MemoryBounds;
 import dev.vedette.wire.resp.Reply;
 import org.junit.jupiter.api.Test;

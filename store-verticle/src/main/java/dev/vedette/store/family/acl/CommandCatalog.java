@@ -1,6 +1,6 @@
 package dev.vedette.store.family.acl;
 
-import dev.vedette.store.command.AclCategory;
+import dev.vedette.commands.AclCategory;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.ForeignCommands;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.vedette.store.family.acl;
 
-import dev.vedette.store.command.AclCategory;
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.session.Args;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;

@@ -1,11 +1,11 @@
 package dev.vedette.store.family.acl;
 
+import dev.vedette.acl.AclRule;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.KeyPositions;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
-import dev.vedette.syntax.AclRule;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.vedette.store.family.acl;
 
+import dev.vedette.acl.AclRule;
+import dev.vedette.acl.PasswordHash;
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.session.Account;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
-import dev.vedette.syntax.AclRule;
-import dev.vedette.syntax.PasswordHash;
 import dev.vedette.syntax.Quoting;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package dev.vedette.store.family.acl;
 
+import dev.vedette.acl.AclRule;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.session.Session;
-import dev.vedette.syntax.AclRule;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.vedette.store.family.acl;
 
+import dev.vedette.acl.AclRule;
 import dev.vedette.store.config.ConfigLine;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.syntax.AclRule;
 import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.HashSet;

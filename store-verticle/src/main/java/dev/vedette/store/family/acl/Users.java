@@ -1,5 +1,7 @@
 package dev.vedette.store.family.acl;
 
+import dev.vedette.acl.AclRule;
+import dev.vedette.commands.Args;
 import dev.vedette.store.client.ClientLine;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.client.PubSub;
@@ -11,10 +13,8 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.session.Account;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;
-import dev.vedette.syntax.AclRule;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,17 +1,17 @@
 package dev.vedette.store.family.cluster;
 
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.NO_ASYNC_LOADING;
+import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ADMIN;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.NO_ASYNC_LOADING;
-import static dev.vedette.store.command.CommandFlag.STALE;
 
-import dev.vedette.store.command.AclCategory;
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package dev.vedette.store.family.cluster;
 
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.NO_ASYNC_LOADING;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ADMIN;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.NO_ASYNC_LOADING;
 
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;

@@ -1,9 +1,9 @@
 package dev.vedette.store.family.connection;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientLine;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.session.Account;
 import dev.vedette.store.session.Session;

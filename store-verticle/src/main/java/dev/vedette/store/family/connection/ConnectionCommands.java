@@ -1,22 +1,22 @@
 package dev.vedette.store.family.connection;
 
+import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.NO_AUTH;
+import static dev.vedette.commands.CommandFlag.SENTINEL;
+import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ALLOW_BUSY;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.NO_AUTH;
-import static dev.vedette.store.command.CommandFlag.SENTINEL;
-import static dev.vedette.store.command.CommandFlag.STALE;
 
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientState;
-import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.wire.resp.RedisVersion;

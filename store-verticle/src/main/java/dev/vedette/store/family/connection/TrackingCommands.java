@@ -1,9 +1,9 @@
 package dev.vedette.store.family.connection;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.TrackingMode;

@@ -1,24 +1,24 @@
 package dev.vedette.store.family.hash;
 
+import static dev.vedette.commands.CommandFlag.DENYOOM;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.WRITE;
+import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
+import static dev.vedette.commands.KeySpec.ACCESS_UPDATE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.UPDATE;
+import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.DENYOOM;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.WRITE;
-import static dev.vedette.store.command.KeySpec.ACCESS_DELETE;
-import static dev.vedette.store.command.KeySpec.ACCESS_UPDATE;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.UPDATE;
-import static dev.vedette.store.command.KeySpec.at;
 
-import dev.vedette.store.command.AclCategory;
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.HashValue;
-import dev.vedette.store.session.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

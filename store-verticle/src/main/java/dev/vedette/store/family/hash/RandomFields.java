@@ -1,7 +1,7 @@
 package dev.vedette.store.family.hash;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.value.HashValue;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Replies;

@@ -1,25 +1,25 @@
 package dev.vedette.store.family.key;
 
-import static dev.vedette.store.command.AclCategory.DANGEROUS;
-import static dev.vedette.store.command.AclCategory.KEYSPACE;
+import static dev.vedette.commands.AclCategory.DANGEROUS;
+import static dev.vedette.commands.AclCategory.KEYSPACE;
+import static dev.vedette.commands.CommandFlag.ASKING;
+import static dev.vedette.commands.CommandFlag.DENYOOM;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.WRITE;
+import static dev.vedette.commands.KeySpec.OVERWRITE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ASKING;
-import static dev.vedette.store.command.CommandFlag.DENYOOM;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.WRITE;
-import static dev.vedette.store.command.KeySpec.OVERWRITE;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.at;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Access;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.snapshot.EntryWriter;
 import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.store.snapshot.ValueBuilder;

@@ -1,19 +1,19 @@
 package dev.vedette.store.family.key;
 
-import static dev.vedette.store.command.AclCategory.KEYSPACE;
+import static dev.vedette.commands.AclCategory.KEYSPACE;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.WRITE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.UPDATE;
+import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.WRITE;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.UPDATE;
-import static dev.vedette.store.command.KeySpec.at;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.session.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,26 +1,26 @@
 package dev.vedette.store.family.key;
 
-import static dev.vedette.store.command.AclCategory.DANGEROUS;
-import static dev.vedette.store.command.AclCategory.KEYSPACE;
+import static dev.vedette.commands.AclCategory.DANGEROUS;
+import static dev.vedette.commands.AclCategory.KEYSPACE;
+import static dev.vedette.commands.CommandFlag.MOVABLEKEYS;
+import static dev.vedette.commands.CommandFlag.WRITE;
+import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
+import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.MOVABLEKEYS;
-import static dev.vedette.store.command.CommandFlag.WRITE;
-import static dev.vedette.store.command.KeySpec.ACCESS_DELETE;
-import static dev.vedette.store.command.KeySpec.at;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
+import dev.vedette.commands.KeySpec;
 import dev.vedette.store.client.Migrations;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.Errors;
-import dev.vedette.store.command.KeySpec;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.EndlessWait;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.snapshot.EntryWriter;

@@ -1,10 +1,10 @@
 package dev.vedette.store.family.key;
 
-import static dev.vedette.store.command.AclCategory.DANGEROUS;
-import static dev.vedette.store.command.AclCategory.KEYSPACE;
+import static dev.vedette.commands.AclCategory.DANGEROUS;
+import static dev.vedette.commands.AclCategory.KEYSPACE;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.TOUCHES_ARBITRARY_KEYS;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.TOUCHES_ARBITRARY_KEYS;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;

@@ -1,8 +1,8 @@
 package dev.vedette.store.family.key;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
-import dev.vedette.store.session.Args;
 import dev.vedette.syntax.Glob;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,30 +1,30 @@
 package dev.vedette.store.family.key;
 
-import static dev.vedette.store.command.AclCategory.DANGEROUS;
-import static dev.vedette.store.command.AclCategory.LIST;
-import static dev.vedette.store.command.AclCategory.SET;
-import static dev.vedette.store.command.AclCategory.SORTEDSET;
+import static dev.vedette.commands.AclCategory.DANGEROUS;
+import static dev.vedette.commands.AclCategory.LIST;
+import static dev.vedette.commands.AclCategory.SET;
+import static dev.vedette.commands.AclCategory.SORTEDSET;
+import static dev.vedette.commands.CommandFlag.DENYOOM;
+import static dev.vedette.commands.CommandFlag.MOVABLEKEYS;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.WRITE;
+import static dev.vedette.commands.KeySpec.OVERWRITE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.at;
+import static dev.vedette.commands.KeySpec.unknown;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.DENYOOM;
-import static dev.vedette.store.command.CommandFlag.MOVABLEKEYS;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.WRITE;
-import static dev.vedette.store.command.KeySpec.OVERWRITE;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.at;
-import static dev.vedette.store.command.KeySpec.unknown;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.keyspace.value.SetValue;
 import dev.vedette.store.keyspace.value.SortedSetValue;
-import dev.vedette.store.session.Args;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,18 +1,18 @@
 package dev.vedette.store.family.list;
 
-import static dev.vedette.store.command.KeySpec.ACCESS_DELETE;
-import static dev.vedette.store.command.KeySpec.INSERT;
-import static dev.vedette.store.command.KeySpec.at;
-import static dev.vedette.store.command.KeySpec.counted;
-import static dev.vedette.store.command.KeySpec.range;
+import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
+import static dev.vedette.commands.KeySpec.INSERT;
+import static dev.vedette.commands.KeySpec.at;
+import static dev.vedette.commands.KeySpec.counted;
+import static dev.vedette.commands.KeySpec.range;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.keyspace.value.ListValue;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.vedette.store.family.list;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.value.ListValue;
 import java.nio.charset.StandardCharsets;
 

@@ -1,22 +1,22 @@
 package dev.vedette.store.family.persistence;
 
-import static dev.vedette.store.command.AclCategory.DANGEROUS;
+import static dev.vedette.commands.AclCategory.DANGEROUS;
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.NO_ASYNC_LOADING;
+import static dev.vedette.commands.CommandFlag.NO_MULTI;
+import static dev.vedette.commands.CommandFlag.SENTINEL;
+import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ADMIN;
-import static dev.vedette.store.command.CommandFlag.ALLOW_BUSY;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.NO_ASYNC_LOADING;
-import static dev.vedette.store.command.CommandFlag.NO_MULTI;
-import static dev.vedette.store.command.CommandFlag.SENTINEL;
-import static dev.vedette.store.command.CommandFlag.STALE;
 
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.appendonly.AppendOnlyFile;
-import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.store.snapshot.Saving;

@@ -2,9 +2,9 @@ package dev.vedette.store.family.persistence;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.Pauses;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.scripting.Scripting;

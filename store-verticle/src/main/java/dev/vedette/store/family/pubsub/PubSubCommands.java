@@ -1,23 +1,23 @@
 package dev.vedette.store.family.pubsub;
 
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.MAY_REPLICATE;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.PUBSUB;
+import static dev.vedette.commands.CommandFlag.SENTINEL;
+import static dev.vedette.commands.CommandFlag.STALE;
+import static dev.vedette.commands.KeySpec.NOT_KEY;
+import static dev.vedette.commands.KeySpec.at;
+import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.MAY_REPLICATE;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.PUBSUB;
-import static dev.vedette.store.command.CommandFlag.SENTINEL;
-import static dev.vedette.store.command.CommandFlag.STALE;
-import static dev.vedette.store.command.KeySpec.NOT_KEY;
-import static dev.vedette.store.command.KeySpec.at;
-import static dev.vedette.store.command.KeySpec.range;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.client.PubSub;
 import dev.vedette.store.client.PubSub.Kind;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;

@@ -1,23 +1,23 @@
 package dev.vedette.store.family.scripting;
 
+import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.DENYOOM;
+import static dev.vedette.commands.CommandFlag.MAY_REPLICATE;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.RUNS_SCRIPTS;
+import static dev.vedette.commands.CommandFlag.WRITE;
+import static dev.vedette.commands.KeySpec.ACCESS_UPDATE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.counted;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ALLOW_BUSY;
-import static dev.vedette.store.command.CommandFlag.DENYOOM;
-import static dev.vedette.store.command.CommandFlag.MAY_REPLICATE;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.RUNS_SCRIPTS;
-import static dev.vedette.store.command.CommandFlag.WRITE;
-import static dev.vedette.store.command.KeySpec.ACCESS_UPDATE;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.counted;
 
-import dev.vedette.store.command.AclCategory;
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.syntax.Glob;

@@ -1,11 +1,11 @@
 package dev.vedette.store.family.scripting;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.lua.Lua;
 import dev.vedette.store.lua.LuaBuffer;
 import dev.vedette.store.lua.LuaError;
 import dev.vedette.store.lua.LuaState;
-import dev.vedette.store.session.Args;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;

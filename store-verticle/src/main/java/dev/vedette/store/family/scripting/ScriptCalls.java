@@ -1,13 +1,13 @@
 package dev.vedette.store.family.scripting;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;

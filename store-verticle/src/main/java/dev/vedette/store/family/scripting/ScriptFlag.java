@@ -1,6 +1,6 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.command.CommandFlag;
+import dev.vedette.commands.CommandFlag;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;

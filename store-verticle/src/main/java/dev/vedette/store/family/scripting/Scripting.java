@@ -1,17 +1,17 @@
 package dev.vedette.store.family.scripting;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.lua.Lua;
 import dev.vedette.store.lua.LuaState.Outcome;
 import dev.vedette.store.lua.LuaUnavailableException;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;

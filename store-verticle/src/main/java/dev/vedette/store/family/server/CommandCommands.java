@@ -1,18 +1,20 @@
 package dev.vedette.store.family.server;
 
-import static dev.vedette.store.command.AclCategory.CONNECTION;
+import static dev.vedette.commands.AclCategory.CONNECTION;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.STALE;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.CommandHistory;
+import dev.vedette.commands.CommandSyntax;
+import dev.vedette.commands.Errors;
+import dev.vedette.commands.KeySpec;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.command.KeyPositions;
-import dev.vedette.store.command.KeySpec;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import dev.vedette.syntax.Glob;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,6 @@
 package dev.vedette.store.family.server;
 
 import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.OpaqueValue;
@@ -14,6 +13,7 @@ import dev.vedette.store.keyspace.value.StreamCursor;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
 import dev.vedette.store.session.Doubles;
+import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestException;
 import java.security.MessageDigest;

@@ -1,17 +1,17 @@
 package dev.vedette.store.family.server;
 
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.PROTECTED;
+import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ADMIN;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.PROTECTED;
-import static dev.vedette.store.command.CommandFlag.STALE;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.client.Watches;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.dataset.Dataset;

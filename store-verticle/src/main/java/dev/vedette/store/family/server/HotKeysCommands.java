@@ -1,12 +1,12 @@
 package dev.vedette.store.family.server;
 
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ADMIN;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.instance.Timers;

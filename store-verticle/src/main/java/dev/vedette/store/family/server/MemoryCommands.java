@@ -1,14 +1,14 @@
 package dev.vedette.store.family.server;
 
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.KeySpec.PROBE;
+import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.KeySpec.PROBE;
-import static dev.vedette.store.command.KeySpec.at;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.dataset.Dataset;

@@ -1,10 +1,10 @@
 package dev.vedette.store.family.server;
 
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ADMIN;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.STALE;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;

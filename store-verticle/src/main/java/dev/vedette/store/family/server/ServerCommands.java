@@ -1,18 +1,18 @@
 package dev.vedette.store.family.server;
 
-import static dev.vedette.store.command.AclCategory.DANGEROUS;
-import static dev.vedette.store.command.AclCategory.KEYSPACE;
+import static dev.vedette.commands.AclCategory.DANGEROUS;
+import static dev.vedette.commands.AclCategory.KEYSPACE;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.STALE;
+import static dev.vedette.commands.CommandFlag.WRITE;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.STALE;
-import static dev.vedette.store.command.CommandFlag.WRITE;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.wire.resp.RedisVersion;

@@ -1,7 +1,7 @@
 package dev.vedette.store.family.set;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.SetValue;
 import dev.vedette.store.session.Replies;

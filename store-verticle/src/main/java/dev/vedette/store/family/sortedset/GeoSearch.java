@@ -1,12 +1,12 @@
 package dev.vedette.store.family.sortedset;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.ScoredMembers;
 import dev.vedette.store.keyspace.value.SortedSetValue;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import java.util.ArrayList;
 import java.util.Arrays;

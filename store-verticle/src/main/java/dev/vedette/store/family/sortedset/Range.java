@@ -1,8 +1,8 @@
 package dev.vedette.store.family.sortedset;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.keyspace.value.SortedSetValue;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Doubles;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.vedette.store.family.sortedset;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.value.SetValue;

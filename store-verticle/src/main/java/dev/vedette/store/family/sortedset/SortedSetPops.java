@@ -1,11 +1,11 @@
 package dev.vedette.store.family.sortedset;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.keyspace.value.SortedSetValue;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

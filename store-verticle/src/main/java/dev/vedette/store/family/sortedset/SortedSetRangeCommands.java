@@ -1,21 +1,21 @@
 package dev.vedette.store.family.sortedset;
 
+import static dev.vedette.commands.KeySpec.DELETE;
+import static dev.vedette.commands.KeySpec.OVERWRITE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.KeySpec.DELETE;
-import static dev.vedette.store.command.KeySpec.OVERWRITE;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.at;
 
-import dev.vedette.store.command.AclCategory;
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.ScoredMembers;
 import dev.vedette.store.keyspace.value.SortedSetValue;
-import dev.vedette.store.session.Args;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

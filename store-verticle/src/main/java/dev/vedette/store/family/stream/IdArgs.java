@@ -1,9 +1,9 @@
 package dev.vedette.store.family.stream;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.value.StreamId;
-import dev.vedette.store.session.Args;
+import dev.vedette.syntax.Decimals;
 import org.jspecify.annotations.Nullable;
 
 /**

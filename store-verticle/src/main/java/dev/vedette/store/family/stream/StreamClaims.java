@@ -1,21 +1,21 @@
 package dev.vedette.store.family.stream;
 
-import static dev.vedette.store.command.KeySpec.DELETE;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.UPDATE;
-import static dev.vedette.store.command.KeySpec.at;
+import static dev.vedette.commands.KeySpec.DELETE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.UPDATE;
+import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.family.stream.StreamCommands.stream;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.value.StreamConsumer;
 import dev.vedette.store.keyspace.value.StreamCursor;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import java.util.ArrayList;
 import java.util.List;

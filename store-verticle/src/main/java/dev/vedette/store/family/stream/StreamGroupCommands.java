@@ -1,22 +1,22 @@
 package dev.vedette.store.family.stream;
 
-import static dev.vedette.store.command.KeySpec.DELETE;
-import static dev.vedette.store.command.KeySpec.INSERT;
-import static dev.vedette.store.command.KeySpec.UPDATE;
-import static dev.vedette.store.command.KeySpec.at;
+import static dev.vedette.commands.KeySpec.DELETE;
+import static dev.vedette.commands.KeySpec.INSERT;
+import static dev.vedette.commands.KeySpec.UPDATE;
+import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.family.stream.StreamCommands.stream;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.KeySpec;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.command.KeySpec;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.StreamConsumer;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
-import dev.vedette.store.session.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -64,7 +64,7 @@ public final class StreamGroupCommands {
                                             "SETID <key> <groupname> <id|$> [ENTRIESREAD entries_read]",
                                             "    Set the group's last delivered ID.")
                                     .group("stream")
-                                    .acl(dev.vedette.store.command.AclCategory.STREAM)));
+                                    .acl(dev.vedette.commands.AclCategory.STREAM)));
 
     private StreamGroupCommands() {}
 

@@ -1,20 +1,20 @@
 package dev.vedette.store.family.stream;
 
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.at;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.at;
 
-import dev.vedette.store.command.AclCategory;
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandFlag;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.keyspace.value.StreamConsumer;
 import dev.vedette.store.keyspace.value.StreamCursor;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.vedette.store.family.stream;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
-import dev.vedette.store.session.Args;
 import org.jspecify.annotations.Nullable;
 
 /**

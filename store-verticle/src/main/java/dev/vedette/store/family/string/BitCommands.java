@@ -1,25 +1,25 @@
 package dev.vedette.store.family.string;
 
-import static dev.vedette.store.command.AclCategory.BITMAP;
+import static dev.vedette.commands.AclCategory.BITMAP;
+import static dev.vedette.commands.CommandFlag.DENYOOM;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.WRITE;
+import static dev.vedette.commands.KeySpec.ACCESS_UPDATE;
+import static dev.vedette.commands.KeySpec.OVERWRITE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.VARIABLE_UPDATE;
+import static dev.vedette.commands.KeySpec.at;
+import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.DENYOOM;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.WRITE;
-import static dev.vedette.store.command.KeySpec.ACCESS_UPDATE;
-import static dev.vedette.store.command.KeySpec.OVERWRITE;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.VARIABLE_UPDATE;
-import static dev.vedette.store.command.KeySpec.at;
-import static dev.vedette.store.command.KeySpec.range;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
-import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.session.Args;
+import dev.vedette.syntax.Decimals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

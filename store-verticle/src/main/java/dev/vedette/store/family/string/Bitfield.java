@@ -1,11 +1,11 @@
 package dev.vedette.store.family.string;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
-import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.session.Args;
+import dev.vedette.syntax.Decimals;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,26 +1,26 @@
 package dev.vedette.store.family.string;
 
-import static dev.vedette.store.command.AclCategory.HYPERLOGLOG;
+import static dev.vedette.commands.AclCategory.HYPERLOGLOG;
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.DENYOOM;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.MAY_REPLICATE;
+import static dev.vedette.commands.CommandFlag.READONLY;
+import static dev.vedette.commands.CommandFlag.WRITE;
+import static dev.vedette.commands.KeySpec.ACCESS;
+import static dev.vedette.commands.KeySpec.ACCESS_INSERT;
+import static dev.vedette.commands.KeySpec.INSERT;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.at;
+import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ADMIN;
-import static dev.vedette.store.command.CommandFlag.DENYOOM;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.MAY_REPLICATE;
-import static dev.vedette.store.command.CommandFlag.READONLY;
-import static dev.vedette.store.command.CommandFlag.WRITE;
-import static dev.vedette.store.command.KeySpec.ACCESS;
-import static dev.vedette.store.command.KeySpec.ACCESS_INSERT;
-import static dev.vedette.store.command.KeySpec.INSERT;
-import static dev.vedette.store.command.KeySpec.READ;
-import static dev.vedette.store.command.KeySpec.at;
-import static dev.vedette.store.command.KeySpec.range;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.family.string.HyperLogLog.CorruptException;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.session.Args;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -247,7 +247,7 @@ public final class HyperLogLogCommands {
             return;
         }
         if (!Entries.isString(entry)) {
-            call.fail(dev.vedette.store.command.Errors.WRONGTYPE);
+            call.fail(dev.vedette.commands.Errors.WRONGTYPE);
             return;
         }
         HyperLogLog sketch = sketch(call, entry);

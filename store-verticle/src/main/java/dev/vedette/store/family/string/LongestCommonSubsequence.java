@@ -1,9 +1,9 @@
 package dev.vedette.store.family.string;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
 import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Replies;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.vedette.store.family.string;
 
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.Errors;
-import dev.vedette.store.session.Args;
 
 /**
  * The options of SET and GETEX, packed into one {@code long} to avoid allocation. The lower half has one bit per

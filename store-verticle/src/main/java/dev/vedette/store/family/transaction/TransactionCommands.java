@@ -1,22 +1,22 @@
 package dev.vedette.store.family.transaction;
 
+import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.SKIP_SLOWLOG;
+import static dev.vedette.commands.CommandFlag.STALE;
+import static dev.vedette.commands.KeySpec.PROBE;
+import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
-import static dev.vedette.store.command.CommandFlag.ALLOW_BUSY;
-import static dev.vedette.store.command.CommandFlag.FAST;
-import static dev.vedette.store.command.CommandFlag.LOADING;
-import static dev.vedette.store.command.CommandFlag.NOSCRIPT;
-import static dev.vedette.store.command.CommandFlag.SKIP_SLOWLOG;
-import static dev.vedette.store.command.CommandFlag.STALE;
-import static dev.vedette.store.command.KeySpec.PROBE;
-import static dev.vedette.store.command.KeySpec.range;
 
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.appendonly.AppendOnlyState;
 import dev.vedette.store.client.Watches;
-import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.Errors;
-import dev.vedette.store.session.Args;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.Transaction;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.vedette.store.keyspace.value;
 
-import dev.vedette.store.keyspace.Decimals;
+import dev.vedette.syntax.Decimals;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

@@ -1,10 +1,10 @@
 package dev.vedette.store.keyspace.value;
 
 import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Decimals;
 import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.syntax.Decimals;
 import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;

@@ -3,10 +3,10 @@ package dev.vedette.store.family.acl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.command.AclCategory;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.session.Args;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

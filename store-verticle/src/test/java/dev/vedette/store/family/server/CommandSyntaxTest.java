@@ -2,9 +2,10 @@ package dev.vedette.store.family.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.commands.CommandSyntax;
+import dev.vedette.commands.CommandSyntax.Argument;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.family.server.CommandSyntax.Argument;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -3,10 +3,10 @@ package dev.vedette.store.family.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.commands.Args;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.session.Args;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.vedette.store.family.server;
+package dev.vedette.commands;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package dev.vedette.store.keyspace;
+package dev.vedette.syntax;
 
 /** Allocation-free conversion between 64-bit integers and decimal text. */
 public final class Decimals {

@@ -1,4 +1,4 @@
-package dev.vedette.store.family.server;
+package dev.vedette.commands;
 
 import dev.vedette.file.Resources;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.vedette.syntax;
+package dev.vedette.acl;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

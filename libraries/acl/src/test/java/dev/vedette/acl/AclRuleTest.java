@@ -1,4 +1,4 @@
-package dev.vedette.syntax;
+package dev.vedette.acl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.syntax.AclRule.Flag;
+import dev.vedette.acl.AclRule.Flag;
+import dev.vedette.syntax.ByteText;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

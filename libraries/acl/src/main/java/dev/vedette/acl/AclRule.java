@@ -1,5 +1,7 @@
-package dev.vedette.syntax;
+package dev.vedette.acl;
 
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

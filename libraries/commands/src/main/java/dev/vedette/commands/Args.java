@@ -1,6 +1,6 @@
-package dev.vedette.store.session;
+package dev.vedette.commands;
 
-import dev.vedette.store.keyspace.Decimals;
+import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

@@ -1,4 +1,4 @@
-package dev.vedette.store.command;
+package dev.vedette.commands;
 
 import java.util.Locale;
 
