@@ -12,12 +12,15 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.vedette.syntax.Decimals;
 import io.vertx.core.Deployable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -86,8 +89,8 @@ class DirectionsTest {
             .that()
             .resideInAPackage("dev.vedette.store.keyspace..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.vertx..", "io.netty..", LIBRARIES);
+            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("io.vertx..", "io.netty..", LIBRARIES)
+                    .and(DescribedPredicate.not(JavaClass.Predicates.type(Decimals.class))));
 
     // ------------------------------------------------------------------ inside the others
 
@@ -129,8 +132,6 @@ class DirectionsTest {
             .definedBy("dev.vedette.sentinel.act..")
             .layer("observe")
             .definedBy("dev.vedette.sentinel.observe..")
-            .layer("acl")
-            .definedBy("dev.vedette.sentinel.acl..")
             .layer("config")
             .definedBy("dev.vedette.sentinel.config..")
             .layer("decide")
@@ -143,8 +144,6 @@ class DirectionsTest {
             .mayOnlyBeAccessedByLayers("verticle")
             .whereLayer("observe")
             .mayOnlyBeAccessedByLayers("verticle", "act")
-            .whereLayer("acl")
-            .mayOnlyBeAccessedByLayers("verticle", "serve")
             .whereLayer("config")
             .mayOnlyBeAccessedByLayers("verticle", "serve");
 

@@ -66,7 +66,7 @@ final class RunningSentinel {
                 encryption,
                 log);
         server = clients;
-        file = new StateFile(vertx, options.configFile(), known, clients.users(), decider, log);
+        file = new StateFile(vertx, options.configFile(), known, clients.acl()::describeForRewrite, decider, log);
         participant = new ClusterParticipant(vertx, known, decider, clients, log);
         reports.to((level, type, text) -> clients.publish(type, text));
         reports.to(participant);
@@ -75,7 +75,7 @@ final class RunningSentinel {
     }
 
     Future<Void> start() {
-        Optional<String> refused = server.loadUsers(options.config());
+        Optional<String> refused = server.configure(options.config());
         if (refused.isPresent()) {
             return Future.failedFuture(refused.get());
         }

@@ -1,7 +1,6 @@
 package dev.vedette.sentinel;
 
 import dev.vedette.file.ConfigurationFile;
-import dev.vedette.sentinel.acl.AclUsers;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.decide.Effect;
@@ -14,6 +13,8 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +31,15 @@ final class StateFile {
 
     private final ConfigFile file;
     private final RuntimeState runtime;
-    private final AclUsers users;
+    /** Returns the {@code user} lines to save, without the keyword. */
+    private final Supplier<List<String>> users;
+
     private final Decider decider;
     private final Logger log;
     private @Nullable String failure;
     private long retryTimer = -1;
 
-    StateFile(Vertx vertx, Path path, RuntimeState runtime, AclUsers users, Decider decider, Logger log) {
+    StateFile(Vertx vertx, Path path, RuntimeState runtime, Supplier<List<String>> users, Decider decider, Logger log) {
         this.vertx = vertx;
         this.disk = vertx.createSharedWorkerExecutor(
                 "vedette-sentinel-disk-" + runtime.config().anyPort(), 1);
@@ -57,7 +60,9 @@ final class StateFile {
         SentinelConfig next = runtime.config()
                 .with(
                         StateMapping.toSettings(runtime.settings(), persist.persisted(), runtime.rules()),
-                        users.wordsToSave());
+                        users.get().stream()
+                                .map(line -> List.of(line.split(" ", -1)))
+                                .toList());
         return disk.<Void>executeBlocking(() -> {
                     file.rewrite(next);
                     return null;

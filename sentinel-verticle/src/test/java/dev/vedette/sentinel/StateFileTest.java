@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.sentinel.acl.AclUsers;
-import dev.vedette.sentinel.acl.CommandNames;
 import dev.vedette.sentinel.act.EffectQueue;
 import dev.vedette.sentinel.config.ConfigReader;
 import dev.vedette.sentinel.decide.Effect;
@@ -14,7 +12,6 @@ import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -35,18 +32,6 @@ class StateFileTest {
     @AfterEach
     void end() throws Exception {
         vertx.close().toCompletionStage().toCompletableFuture().get(SOON_S, TimeUnit.SECONDS);
-    }
-
-    private static final class NoCommands implements CommandNames {
-        @Override
-        public List<String> all() {
-            return List.of();
-        }
-
-        @Override
-        public Set<String> categoriesOf(String command) {
-            return Set.of();
-        }
     }
 
     private void perform(Effect effect) {
@@ -70,7 +55,7 @@ class StateFileTest {
         System.Logger log = System.getLogger("test");
         RuntimeState runtime = new RuntimeState(read.config());
         Decider decider = new Decider(runtime, log);
-        StateFile file = new StateFile(vertx, path, runtime, new AclUsers(new NoCommands(), false), decider, log);
+        StateFile file = new StateFile(vertx, path, runtime, () -> List.of(), decider, log);
         vertx.runOnContext(v -> {
             decider.begin(new EffectQueue(file::save, this::perform));
             decider.submit(Event.Started::new);

@@ -1,14 +1,16 @@
 package dev.vedette.store;
 
+import dev.vedette.acl.AclCommands;
+import dev.vedette.commands.CommandCommands;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.collation.ServerCollation;
+import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.family.acl.AclCommands;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.cluster.ClusterCommands;
 import dev.vedette.store.family.cluster.ModuleCommands;
@@ -32,7 +34,6 @@ import dev.vedette.store.family.replication.ReplicationCommands;
 import dev.vedette.store.family.scripting.FunctionCommands;
 import dev.vedette.store.family.scripting.ScriptCommands;
 import dev.vedette.store.family.scripting.Scripting;
-import dev.vedette.store.family.server.CommandCommands;
 import dev.vedette.store.family.server.CommandLogCommands;
 import dev.vedette.store.family.server.ConfigCommands;
 import dev.vedette.store.family.server.DebugCommands;
@@ -114,7 +115,7 @@ final class Families {
             ServerStats stats,
             CommandLogs commandLogs,
             LatencyMonitor latency,
-            CommandTable commands,
+            CommandTable<Command> commands,
             OtherServers otherServers,
             NodeFacts facts,
             Endpoints endpoints,
@@ -144,7 +145,7 @@ final class Families {
                 new TransactionCommands(dataset.appendOnly, clients.watches).family(),
                 new ScriptCommands(scripting).family(),
                 new FunctionCommands(instance.config, dataset.persistence, scripting).family(),
-                new AclCommands(instance.config, users).family(),
+                List.of(users.command(new AclCommands(users.acl()).command())),
                 new ServerCommands(dataset, clients, () -> flushedAll(saving, snapshots)).family(),
                 new ConfigCommands(instance, dataset, endpoints, users).family(),
                 new InfoCommands(
@@ -162,7 +163,7 @@ final class Families {
                                 scripting,
                                 shutdown)
                         .family(),
-                CommandCommands.FAMILY,
+                List.of(Command.of(new CommandCommands(commands).command(), Call::session)),
                 new DebugCommands(
                                 instance,
                                 dataset,

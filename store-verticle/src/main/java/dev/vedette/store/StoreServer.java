@@ -1,13 +1,14 @@
 package dev.vedette.store;
 
 import dev.vedette.bus.local.ToReplication;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.collation.ServerCollation;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandRecorder;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
@@ -65,7 +66,7 @@ public final class StoreServer {
     public final ServerStats stats = new ServerStats();
     public final CommandLogs commandLogs;
     public final LatencyMonitor latency;
-    public final CommandTable commands = new CommandTable();
+    public final CommandTable<Command> commands = new CommandTable<>();
     final Endpoints endpoints = new Endpoints();
 
     public final Dispatcher dispatcher;
@@ -245,7 +246,7 @@ public final class StoreServer {
                 throw line.refuse(refusal);
             }
         }
-        users.load();
+        users.load(dispatcher);
     }
 
     /**

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A parsed ACL rule from ACL SETUSER, a {@code user} line or an ACL file. This type covers only the syntax; the caller
  * applies the rule and checks that its command names exist.
  */
-public sealed interface AclRule {
+sealed interface AclRule {
 
     /** Keyword rules. {@code ~*}, {@code &*}, {@code +@all} and {@code -@all} also parse to these. */
     enum Flag implements AclRule {

@@ -1,4 +1,9 @@
-/** Access control lists, shared by the store and the sentinel. */
+/**
+ * The ACL engine of the store and the sentinel: users, rules, permission checks, ACL LOG, and the ACL and AUTH commands.
+ *
+ * <p>Input: the user configuration, commands to check, and a server's clients and settings through {@link
+ * dev.vedette.acl.AclHost}. Output: replies and denials. The server's event loop owns its {@link dev.vedette.acl.Acl}.
+ */
 @NullMarked
 package dev.vedette.acl;
 

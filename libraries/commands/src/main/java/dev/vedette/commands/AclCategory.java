@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ACL command categories. READ, WRITE, FAST, SLOW and a few others are derived from a command's flags instead of
@@ -50,5 +51,15 @@ public enum AclCategory {
     /** Returns the name used after {@code @} in ACL rules. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Finds a category by name, ignoring case. Returns null if it is unknown. */
+    public static @Nullable AclCategory named(String name) {
+        for (AclCategory category : values()) {
+            if (category.word().equalsIgnoreCase(name)) {
+                return category;
+            }
+        }
+        return null;
     }
 }

@@ -3,6 +3,8 @@ package dev.vedette.commands;
 import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The arguments of one command, with the command name at index 0. They are slices of byte arrays, so parsing does not
@@ -204,5 +206,19 @@ public final class Args {
             all[i] = bytes(i);
         }
         return all;
+    }
+
+    /** Returns the arguments from index {@code first} onwards. They share their bytes with this instance. */
+    public Args from(int first) {
+        Args rest = new Args();
+        for (int i = first; i < count; i++) {
+            rest.add(arrays[i], offsets[i], lengths[i]);
+        }
+        return rest;
+    }
+
+    /** Returns the arguments from index {@code first} onwards, decoded by {@link #latin}. */
+    public List<String> latinFrom(int first) {
+        return IntStream.range(first, count).mapToObj(this::latin).toList();
     }
 }

@@ -22,7 +22,7 @@ public final class CommandSyntax {
     private static final String WORD_ENDS = " |[](){}";
 
     /** An argument or a group of arguments. Components that do not apply are null or -1. */
-    record Argument(
+    public record Argument(
             String name,
             String type,
             int keySpec,
@@ -40,7 +40,7 @@ public final class CommandSyntax {
     private final String line;
     private int at;
 
-    final List<Argument> arguments;
+    public final List<Argument> arguments;
     /** True for commands that are meant for other servers or for tests. */
     final boolean internal;
 
@@ -71,8 +71,9 @@ public final class CommandSyntax {
         return All.BY_NAME.containsKey(name);
     }
 
-    static CommandSyntax of(String fullName) {
-        return Objects.requireNonNull(All.BY_NAME.get(fullName), fullName);
+    /** Returns the syntax of a command. Commands that only a sentinel has are not listed, and get an empty one. */
+    public static CommandSyntax of(String fullName) {
+        return Objects.requireNonNullElseGet(All.BY_NAME.get(fullName), () -> new CommandSyntax(""));
     }
 
     private static Map<String, CommandSyntax> read() {

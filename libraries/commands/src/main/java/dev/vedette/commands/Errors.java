@@ -1,5 +1,6 @@
 package dev.vedette.commands;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Error replies shared by several command families. The text must match Redis 7.0, because clients depend on it. */
@@ -29,7 +30,11 @@ public final class Errors {
                     + " during writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). Please check the"
                     + " Redis logs for details about the RDB error.";
 
-    static final String REDIRECT = "REDIRECT ";
+    public static final String REDIRECT = "REDIRECT ";
+
+    public static final String CLIENT_NAME = "ERR Client names cannot contain spaces, newlines or special characters.";
+
+    private static final int QUOTED_MAX = 128;
 
     private Errors() {}
 
@@ -46,5 +51,25 @@ public final class Errors {
     /** Strips the generic {@code ERR} code from an error, for embedding in another message. */
     public static String withoutCode(String error) {
         return error.startsWith("ERR ") ? error.substring("ERR ".length()) : error;
+    }
+
+    /** Returns the error for an unknown command, as a byte string. */
+    public static String unknownCommand(Args args) {
+        StringBuilder shown = new StringBuilder();
+        for (int i = 1; i < args.count() && shown.length() < QUOTED_MAX; i++) {
+            String argument = shorten(args.latin(i), QUOTED_MAX - shown.length());
+            shown.append('\'').append(argument).append("' ");
+        }
+        return "ERR unknown command '" + shorten(args.latin(0), QUOTED_MAX) + "', with args beginning with: " + shown;
+    }
+
+    /** Returns the error for an unknown subcommand, as a byte string. */
+    public static String unknownSubcommand(Args args, CommandSpec<?> container) {
+        return "ERR unknown subcommand '" + shorten(args.latin(1), QUOTED_MAX) + "'. Try "
+                + container.name().toUpperCase(Locale.ROOT) + " HELP.";
+    }
+
+    private static String shorten(String text, int max) {
+        return text.length() <= max ? text : text.substring(0, max);
     }
 }

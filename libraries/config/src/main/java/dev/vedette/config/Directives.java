@@ -21,6 +21,7 @@ import static dev.vedette.config.Directive.yesNo;
 import dev.vedette.config.CompoundSyntax.SavePoints.Point;
 import dev.vedette.config.PlainSyntax.Notation;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.resp.RedisVersion;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -54,6 +55,7 @@ public final class Directives {
             "aof-recover-tail",
             "repl-backlog-max-size",
             "replica-refuse-empty-master",
+            RedisVersion.DIRECTIVE,
             "tls-library",
             "warm-up",
             "metrics-port",

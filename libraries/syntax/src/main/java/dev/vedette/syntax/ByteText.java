@@ -76,4 +76,9 @@ public final class ByteText {
     private static boolean isUpper(char c) {
         return c >= 'A' && c <= 'Z';
     }
+
+    /** Returns true if the text contains only visible ASCII characters, as client names must. */
+    public static boolean isPrintable(String text) {
+        return text.chars().allMatch(c -> c >= '!' && c <= '~');
+    }
 }

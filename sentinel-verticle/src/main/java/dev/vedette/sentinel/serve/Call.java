@@ -1,5 +1,7 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.commands.Args;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import java.util.List;
 
@@ -29,6 +31,11 @@ final class Call {
     /** Returns the command name followed by its arguments. */
     List<String> words() {
         return words;
+    }
+
+    /** Returns the same arguments in the form that shared commands and ACL checks use. */
+    Args args() {
+        return Args.of(ByteText.bytes(words));
     }
 
     /** Returns the argument at this index; index 0 is the command name. */

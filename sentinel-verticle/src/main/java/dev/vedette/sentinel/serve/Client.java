@@ -1,6 +1,7 @@
 package dev.vedette.sentinel.serve;
 
-import dev.vedette.sentinel.acl.AclUser;
+import dev.vedette.acl.AclClient;
+import dev.vedette.acl.User;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import io.vertx.core.buffer.Buffer;
@@ -11,10 +12,11 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A client connection: holds its session state and sends its replies in command order. */
-final class Client {
+final class Client implements AclClient {
 
     /** Redis's default hard limit for subscribers. A sentinel has no large replies, so it applies to every client. */
     private static final long MAX_UNSENT_BYTES = 32L << 20;
@@ -23,6 +25,7 @@ final class Client {
 
     private final long id;
     private final Outlet outlet;
+    private final LongSupplier clockMs;
     private final long createdMs;
     private final Deque<Call> waiting = new ArrayDeque<>();
     private final IdentityHashMap<Call, List<Reply>> ready = new IdentityHashMap<>();
@@ -31,7 +34,7 @@ final class Client {
     private final Set<String> channels = new LinkedHashSet<>();
     private final Set<String> patterns = new LinkedHashSet<>();
     private String name = "";
-    private String userName;
+    private User user;
     private boolean authenticated;
     private int resp = 2;
     private long lastMs;
@@ -66,13 +69,15 @@ final class Client {
         SKIP
     }
 
-    Client(long id, Outlet outlet, AclUser user, boolean authenticated, long nowMs) {
+    /** Creates a client of the default user. */
+    Client(long id, Outlet outlet, User user, LongSupplier clockMs) {
         this.id = id;
         this.outlet = outlet;
-        this.userName = user.name();
-        this.authenticated = authenticated;
-        this.createdMs = nowMs;
-        this.lastMs = nowMs;
+        this.user = user;
+        this.authenticated = !user.requiresLogin();
+        this.clockMs = clockMs;
+        this.createdMs = clockMs.getAsLong();
+        this.lastMs = createdMs;
     }
 
     long id() {
@@ -95,24 +100,34 @@ final class Client {
         name = newName;
     }
 
-    String userName() {
-        return userName;
+    @Override
+    public User user() {
+        return user;
     }
 
-    boolean authenticated() {
+    @Override
+    public boolean isAuthenticated() {
         return authenticated;
     }
 
-    void authenticateAs(AclUser user) {
-        userName = user.name();
-        authenticated = true;
+    @Override
+    public void setUser(User newUser, boolean loggedIn) {
+        user = newUser;
+        authenticated = loggedIn;
     }
 
-    Set<String> channels() {
+    @Override
+    public boolean inTransaction() {
+        return false;
+    }
+
+    @Override
+    public Set<String> channels() {
         return channels;
     }
 
-    Set<String> patterns() {
+    @Override
+    public Set<String> patterns() {
         return patterns;
     }
 
@@ -215,6 +230,15 @@ final class Client {
         outlet.close();
     }
 
+    @Override
+    public void disconnect(AclClient caller) {
+        if (caller == this) {
+            closeAfterAnswers();
+        } else {
+            close();
+        }
+    }
+
     String address() {
         return outlet.address();
     }
@@ -228,13 +252,14 @@ final class Client {
         return subscriptions() > 0 ? "pubsub" : "normal";
     }
 
-    /** Returns the client's line in CLIENT LIST. */
-    String describe(long nowMs) {
+    @Override
+    public String describe() {
+        long nowMs = clockMs.getAsLong();
         return "id=" + id + " addr=" + address() + " laddr=" + localAddress() + " fd=-1 name=" + name + " age="
                 + (nowMs - createdMs) / 1000 + " idle=" + idleMs(nowMs) / 1000 + " flags="
                 + (subscriptions() > 0 ? "P" : "N") + " db=0 sub=" + channels.size() + " psub=" + patterns.size()
                 + " ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl="
-                + outgoing.length() + " oll=0 omem=0 tot-mem=0 events=r cmd=" + lastCommand + " user=" + userName
+                + outgoing.length() + " oll=0 omem=0 tot-mem=0 events=r cmd=" + lastCommand + " user=" + user.name()
                 + " redir=-1 resp=" + resp;
     }
 

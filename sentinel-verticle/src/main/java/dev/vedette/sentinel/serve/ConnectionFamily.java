@@ -1,15 +1,26 @@
 package dev.vedette.sentinel.serve;
 
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.NO_AUTH;
+import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.sentinel.serve.Command.command;
 
-import dev.vedette.sentinel.acl.AclUser;
-import dev.vedette.sentinel.acl.AclUsers;
+import dev.vedette.acl.Login;
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.RedisVersion;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -17,132 +28,125 @@ import org.jspecify.annotations.Nullable;
 /** Implements AUTH, HELLO, PING and CLIENT. */
 final class ConnectionFamily {
 
-    private static final String[] ALWAYS = {"noscript", "loading", "stale"};
-    private static final String[] ADMIN = {"admin", "noscript", "loading", "stale"};
-    private static final String[] OPEN = {"noscript", "loading", "stale", "fast", "no_auth", "allow_busy"};
+    private static final CommandFlag[] ALWAYS = {NOSCRIPT, LOADING, STALE};
+    private static final CommandFlag[] PRIVILEGED = {ADMIN, NOSCRIPT, LOADING, STALE};
+    private static final CommandFlag[] OPEN = {NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY};
 
     private final ServerContext server;
-    private final SentinelAccess access;
+    private final Login login;
 
-    ConnectionFamily(ServerContext server, SentinelAccess access) {
+    ConnectionFamily(ServerContext server) {
         this.server = server;
-        this.access = access;
+        this.login = new Login(server.acl());
     }
 
     List<Command> commands() {
         return List.of(
-                command("auth", "Authenticates the connection.")
-                        .group("connection")
-                        .arity(-2)
-                        .flags(OPEN)
-                        .acl("connection")
-                        .runs(this::auth),
+                Command.of(login.auth(), Call::client),
                 command("hello", "Selects the protocol version and returns server information.")
                         .since("6.0.0")
                         .group("connection")
                         .arity(-1)
                         .flags(OPEN)
-                        .acl("connection")
+                        .acl(AclCategory.CONNECTION)
                         .runs(this::hello),
                 command("ping", "Checks that the server is responsive.")
                         .group("connection")
                         .arity(-1)
-                        .flags("fast")
-                        .acl("connection")
+                        .flags(FAST)
+                        .acl(AclCategory.CONNECTION)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
                         .runs(ConnectionFamily::ping),
                 command("client", "Manages client connections.")
                         .since("2.4.0")
                         .group("connection")
                         .arity(-2)
-                        .containing(clientCommands()));
+                        .sub(clientCommands()));
     }
 
-    private List<Command> clientCommands() {
-        return List.of(
-                about("caching", "Controls key tracking for the next command.", "6.0.0", 3, ALWAYS)
-                        .runs(call -> call.answer(Replies.error(
-                                "CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
-                                        + " OPTOUT mode enabled"))),
-                about("getname", "Returns the name of this connection.", "2.6.9", 2, ALWAYS)
-                        .runs(call -> call.answer(
-                                call.client().name().isEmpty()
-                                        ? Replies.NULL
-                                        : Replies.text(call.client().name()))),
-                about(
-                                "getredir",
-                                "Returns the ID of the client that receives this connection's invalidations.",
-                                "6.0.0",
-                                2,
-                                ALWAYS)
-                        .runs(call -> call.answer(new Reply.Int(-1))),
-                about("help", "Lists the subcommands.", "5.0.0", 2, "loading", "stale")
-                        .runs(call -> call.answer(Help.of(
-                                "CLIENT",
-                                "GETNAME",
-                                "    Return the name of this connection.",
-                                "ID",
-                                "    Return the ID of this connection.",
-                                "INFO",
-                                "    Describe this connection.",
-                                "KILL <ip:port>|<option> <value> [<option> <value> [...]]",
-                                "    Close connections. Options: ID, ADDR, LADDR, TYPE, USER, SKIPME.",
-                                "LIST [TYPE <type>|ID <id> [<id> ...]]",
-                                "    Describe connections.",
-                                "REPLY (ON|OFF|SKIP)",
-                                "    Enable or disable replies on this connection.",
-                                "SETNAME <name>",
-                                "    Name this connection."))),
-                about("id", "Returns the ID of this connection.", "5.0.0", 2, ALWAYS)
-                        .runs(call -> call.answer(new Reply.Int(call.client().id()))),
-                about("info", "Describes this connection.", "6.2.0", 2, ALWAYS)
-                        .tips("nondeterministic_output")
-                        .runs(call -> call.answer(new Reply.Verbatim(
-                                "txt", ByteText.decode(call.client().describe(access.nowMs()) + "\n")))),
-                about("kill", "Closes connections.", "2.4.0", -3, ADMIN).runs(this::kill),
-                about("list", "Describes connections.", "2.4.0", -2, ADMIN)
-                        .tips("nondeterministic_output")
-                        .runs(this::list),
-                about("no-evict", "Exempts this connection from client eviction.", "7.0.0", 3, ADMIN)
-                        .runs(call -> call.answer(isOneOf(call.word(2), "on", "off") ? Replies.OK : syntaxError())),
-                about("pause", "Pauses command processing for clients.", "2.9.50", -3, ADMIN)
-                        .runs(call -> call.answer(notHere("CLIENT PAUSE"))),
-                about("reply", "Enables or disables replies on this connection.", "3.2.0", 3, ALWAYS)
-                        .runs(ConnectionFamily::reply),
-                about("setname", "Names this connection.", "2.6.9", 3, ALWAYS).runs(ConnectionFamily::setName),
-                about(
-                                "tracking",
-                                "Enables or disables invalidation messages for client-side caching.",
-                                "6.0.0",
-                                -3,
-                                ALWAYS)
-                        .runs(call -> call.answer(notHere("CLIENT TRACKING"))),
-                about("trackinginfo", "Returns this connection's tracking settings.", "6.2.0", 2, ALWAYS)
-                        .runs(call -> call.answer(new Replies.Fields()
-                                .put("flags", new Reply.Set(List.of(Replies.text("off"))))
-                                .put("redirect", new Reply.Int(-1))
-                                .put("prefixes", new Reply.Array(List.of()))
-                                .build())),
-                about("unblock", "Unblocks a client that is waiting in a blocking command.", "5.0.0", -3, ADMIN)
-                        .runs(call -> call.answer(new Reply.Int(0))),
-                about("unpause", "Ends CLIENT PAUSE.", "6.2.0", 2, ADMIN).runs(call -> call.answer(Replies.OK)));
+    private Command[] clientCommands() {
+        return new Command[] {
+            about("caching", "Controls key tracking for the next command.", "6.0.0", 3, ALWAYS)
+                    .runs(call -> call.answer(ReplyValues.error(
+                            "CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
+                                    + " OPTOUT mode enabled"))),
+            about("getname", "Returns the name of this connection.", "2.6.9", 2, ALWAYS)
+                    .runs(call -> call.answer(
+                            call.client().name().isEmpty()
+                                    ? ReplyValues.NULL
+                                    : ReplyValues.text(call.client().name()))),
+            about(
+                            "getredir",
+                            "Returns the ID of the client that receives this connection's invalidations.",
+                            "6.0.0",
+                            2,
+                            ALWAYS)
+                    .runs(call -> call.answer(new Reply.Int(-1))),
+            Command.help(
+                            "client",
+                            "5.0.0",
+                            "GETNAME",
+                            "    Return the name of this connection.",
+                            "ID",
+                            "    Return the ID of this connection.",
+                            "INFO",
+                            "    Describe this connection.",
+                            "KILL <ip:port>|<option> <value> [<option> <value> [...]]",
+                            "    Close connections. Options: ID, ADDR, LADDR, TYPE, USER, SKIPME.",
+                            "LIST [TYPE <type>|ID <id> [<id> ...]]",
+                            "    Describe connections.",
+                            "REPLY (ON|OFF|SKIP)",
+                            "    Enable or disable replies on this connection.",
+                            "SETNAME <name>",
+                            "    Name this connection.")
+                    .group("connection")
+                    .acl(AclCategory.CONNECTION),
+            about("id", "Returns the ID of this connection.", "5.0.0", 2, ALWAYS)
+                    .runs(call -> call.answer(new Reply.Int(call.client().id()))),
+            about("info", "Describes this connection.", "6.2.0", 2, ALWAYS)
+                    .tips("nondeterministic_output")
+                    .runs(call -> call.answer(new Reply.Verbatim(
+                            "txt", ByteText.decode(call.client().describe() + "\n")))),
+            about("kill", "Closes connections.", "2.4.0", -3, PRIVILEGED).runs(this::kill),
+            about("list", "Describes connections.", "2.4.0", -2, PRIVILEGED)
+                    .tips("nondeterministic_output")
+                    .runs(this::list),
+            about("no-evict", "Exempts this connection from client eviction.", "7.0.0", 3, PRIVILEGED)
+                    .runs(call -> call.answer(isOneOf(call.word(2), "on", "off") ? ReplyValues.OK : syntaxError())),
+            about("pause", "Pauses command processing for clients.", "2.9.50", -3, PRIVILEGED)
+                    .runs(call -> call.answer(notHere("CLIENT PAUSE"))),
+            about("reply", "Enables or disables replies on this connection.", "3.2.0", 3, ALWAYS)
+                    .runs(ConnectionFamily::reply),
+            about("setname", "Names this connection.", "2.6.9", 3, ALWAYS).runs(ConnectionFamily::setName),
+            about("tracking", "Enables or disables invalidation messages for client-side caching.", "6.0.0", -3, ALWAYS)
+                    .runs(call -> call.answer(notHere("CLIENT TRACKING"))),
+            about("trackinginfo", "Returns this connection's tracking settings.", "6.2.0", 2, ALWAYS)
+                    .runs(call -> call.answer(new ReplyValues.Fields()
+                            .put("flags", new Reply.Set(List.of(ReplyValues.text("off"))))
+                            .put("redirect", new Reply.Int(-1))
+                            .put("prefixes", new Reply.Array(List.of()))
+                            .build())),
+            about("unblock", "Unblocks a client that is waiting in a blocking command.", "5.0.0", -3, PRIVILEGED)
+                    .runs(call -> call.answer(new Reply.Int(0))),
+            about("unpause", "Ends CLIENT PAUSE.", "6.2.0", 2, PRIVILEGED).runs(call -> call.answer(ReplyValues.OK))
+        };
     }
 
-    private static Command.Draft about(String name, String summary, String since, int arity, String... flags) {
-        return command("client|" + name, summary)
+    private static Command about(String name, String summary, String since, int arity, CommandFlag... flags) {
+        return command(name, summary)
                 .since(since)
                 .group("connection")
                 .arity(arity)
                 .flags(flags)
-                .acl("connection");
+                .acl(AclCategory.CONNECTION);
     }
 
     private static Reply notHere(String what) {
-        return Replies.error(what + " is not supported in Sentinel mode");
+        return ReplyValues.error(what + " is not supported in Sentinel mode");
     }
 
     private static Reply syntaxError() {
-        return Replies.error("syntax error");
+        return ReplyValues.error("syntax error");
     }
 
     private static boolean isOneOf(String word, String... choices) {
@@ -156,88 +160,17 @@ final class ConnectionFamily {
 
     // ------------------------------------------------------------------ the calling connection
 
-    private void auth(Call call) {
-        if (call.size() > 3) {
-            call.answer(syntaxError());
-        } else if (call.size() == 2 && server.users().defaultIsOpen()) {
-            call.answer(Replies.error("AUTH <password> called without any password configured for the default user."
-                    + " Are you sure your configuration is correct?"));
-        } else {
-            String user = call.size() == 2 ? AclUsers.DEFAULT : call.word(1);
-            @Nullable Reply refused = logIn(call.client(), user, call.word(call.size() - 1), "auth");
-            call.answer(refused == null ? Replies.OK : refused);
-        }
-    }
-
-    /** Authenticates the client. Returns the error reply, or null on success. */
-    private @Nullable Reply logIn(Client client, String name, String password, String command) {
-        Optional<AclUser> user = server.users().authenticate(name, password);
-        if (user.isEmpty()) {
-            server.aclLog().add("auth", command, name, client, access.nowMs());
-            return new Reply.Error("WRONGPASS invalid username-password pair or user is disabled.");
-        }
-        client.authenticateAs(user.get());
-        return null;
-    }
-
     private void hello(Call call) {
-        int version = call.client().resp();
-        int next = 1;
-        if (call.size() > 1) {
-            try {
-                version = Integer.parseInt(call.word(1));
-            } catch (NumberFormatException notANumber) {
-                call.answer(Replies.error("Protocol version is not an integer or out of range"));
-                return;
-            }
-            if (version != 2 && version != 3) {
-                call.answer(new Reply.Error("NOPROTO unsupported protocol version"));
-                return;
-            }
-            next = 2;
-        }
-        @Nullable String newName = null;
-        @Nullable String user = null;
-        @Nullable String password = null;
-        while (next < call.size()) {
-            int more = call.size() - next - 1;
-            if (call.word(next).equalsIgnoreCase("auth") && more >= 2) {
-                user = call.word(next + 1);
-                password = call.word(next + 2);
-                next += 3;
-            } else if (call.word(next).equalsIgnoreCase("setname") && more >= 1) {
-                newName = call.word(next + 1);
-                next += 2;
-            } else {
-                call.answer(Replies.error("Syntax error in HELLO option '" + call.word(next) + "'"));
-                return;
-            }
-        }
         Client client = call.client();
-        if (user != null && password != null) {
-            @Nullable Reply refused = logIn(client, user, password, "HELLO");
-            if (refused != null) {
-                call.answer(refused);
-                return;
-            }
-        }
-        if (!client.authenticated()) {
-            call.answer(new Reply.Error(
-                    "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto>"
-                            + " AUTH <user> <pass> option can be used to authenticate the client and select the RESP"
-                            + " protocol version at the same time"));
+        Login.Hello hello = login.hello(client, call.args());
+        if (hello.error() != null) {
+            call.answer(ReplyValues.errorWithCode(hello.error()));
             return;
         }
-        if (newName != null) {
-            @Nullable Reply refused = refuseName(newName);
-            if (refused != null) {
-                call.answer(refused);
-                return;
-            }
-            client.rename(newName);
-        }
+        client.rename(Objects.requireNonNullElse(hello.clientName(), client.name()));
+        int version = hello.protocol() == 0 ? client.resp() : hello.protocol();
         client.useProtocol(version);
-        call.answer(new Replies.Fields()
+        call.answer(new ReplyValues.Fields()
                 .put("server", "redis")
                 .put("version", RedisVersion.TEXT)
                 .put("proto", new Reply.Int(version))
@@ -249,44 +182,38 @@ final class ConnectionFamily {
 
     private static void ping(Call call) {
         if (call.size() > 2) {
-            call.answer(CommandTable.wrongNumberOfArguments("ping"));
+            call.answer(new Reply.Error(Errors.arity("ping")));
         } else if (call.client().onlySubscribes()) {
-            call.answer(
-                    new Reply.Array(List.of(Replies.text("pong"), Replies.text(call.size() == 2 ? call.word(1) : ""))));
+            call.answer(new Reply.Array(
+                    List.of(ReplyValues.text("pong"), ReplyValues.text(call.size() == 2 ? call.word(1) : ""))));
         } else {
-            call.answer(call.size() == 2 ? Replies.text(call.word(1)) : new Reply.Simple("PONG"));
+            call.answer(call.size() == 2 ? ReplyValues.text(call.word(1)) : new Reply.Simple("PONG"));
         }
     }
 
     private static void setName(Call call) {
-        @Nullable Reply refused = refuseName(call.word(2));
-        if (refused == null) {
+        boolean valid = ByteText.isPrintable(call.word(2));
+        if (valid) {
             call.client().rename(call.word(2));
         }
-        call.answer(refused == null ? Replies.OK : refused);
-    }
-
-    private static @Nullable Reply refuseName(String name) {
-        return name.chars().allMatch(c -> c >= '!' && c <= '~')
-                ? null
-                : Replies.error("Client names cannot contain spaces, newlines or special characters.");
+        call.answer(valid ? ReplyValues.OK : new Reply.Error(Errors.CLIENT_NAME));
     }
 
     private static void reply(Call call) {
         switch (call.word(2).toLowerCase(Locale.ROOT)) {
             case "on" -> {
                 call.client().reply(Client.ReplyMode.ON);
-                call.answer(Replies.OK);
+                call.answer(ReplyValues.OK);
             }
             case "off" -> {
                 call.client().reply(Client.ReplyMode.OFF);
-                call.answer(Replies.OK);
+                call.answer(ReplyValues.OK);
             }
             case "skip" -> {
                 if (call.client().replies() == Client.ReplyMode.ON) {
                     call.client().reply(Client.ReplyMode.SKIP_NEXT);
                 }
-                call.answer(Replies.OK);
+                call.answer(ReplyValues.OK);
             }
             default -> call.answer(syntaxError());
         }
@@ -299,14 +226,14 @@ final class ConnectionFamily {
         if (call.size() == 4 && call.word(2).equalsIgnoreCase("type")) {
             @Nullable String type = typeOf(call.word(3));
             if (type == null) {
-                call.answer(Replies.error("Unknown client type '" + call.word(3) + "'"));
+                call.answer(ReplyValues.error("Unknown client type '" + call.word(3) + "'"));
                 return;
             }
             wanted = client -> client.type().equals(type);
         } else if (call.size() > 3 && call.word(2).equalsIgnoreCase("id")) {
             List<String> ids = call.words().subList(3, call.size());
             if (!ids.stream().allMatch(id -> id.matches("\\d{1,18}"))) {
-                call.answer(Replies.error("Invalid client ID"));
+                call.answer(ReplyValues.error("Invalid client ID"));
                 return;
             }
             wanted = client -> ids.contains(String.valueOf(client.id()));
@@ -317,7 +244,7 @@ final class ConnectionFamily {
         StringBuilder lines = new StringBuilder();
         server.clients().stream()
                 .filter(wanted)
-                .forEach(client -> lines.append(client.describe(access.nowMs())).append('\n'));
+                .forEach(client -> lines.append(client.describe()).append('\n'));
         call.answer(new Reply.Verbatim("txt", ByteText.decode(lines.toString())));
     }
 
@@ -334,8 +261,8 @@ final class ConnectionFamily {
             Optional<Client> found = server.clients().stream()
                     .filter(client -> client.address().equals(call.word(2)))
                     .findFirst();
-            call.answer(found.isPresent() ? Replies.OK : Replies.error("No such client"));
-            found.ifPresent(client -> end(call.client(), client));
+            call.answer(found.isPresent() ? ReplyValues.OK : ReplyValues.error("No such client"));
+            found.ifPresent(client -> client.disconnect(call.client()));
             return;
         }
         Predicate<Client> wanted = client -> true;
@@ -349,7 +276,7 @@ final class ConnectionFamily {
             switch (call.word(i).toLowerCase(Locale.ROOT)) {
                 case "id" -> {
                     if (!value.matches("[1-9]\\d{0,17}")) {
-                        call.answer(Replies.error("client-id should be greater than 0"));
+                        call.answer(ReplyValues.error("client-id should be greater than 0"));
                         return;
                     }
                     wanted = wanted.and(client -> client.id() == Long.parseLong(value));
@@ -360,18 +287,18 @@ final class ConnectionFamily {
                 case "type" -> {
                     @Nullable String type = typeOf(value);
                     if (type == null) {
-                        call.answer(Replies.error("Unknown client type '" + value + "'"));
+                        call.answer(ReplyValues.error("Unknown client type '" + value + "'"));
                         return;
                     }
                     wanted = wanted.and(client -> client.type().equals(type));
                 }
                 case "user" -> {
-                    if (server.users().named(value).isEmpty()) {
-                        call.answer(Replies.error("No such user '" + value + "'"));
+                    if (server.acl().find(value) == null) {
+                        call.answer(ReplyValues.error("No such user '" + value + "'"));
                         return;
                     }
                     wanted = wanted.and(client ->
-                            client.authenticated() && client.userName().equals(value));
+                            client.isAuthenticated() && client.user().name().equals(value));
                 }
                 case "skipme" -> {
                     if (!isOneOf(value, "yes", "no")) {
@@ -393,15 +320,6 @@ final class ConnectionFamily {
             }
         }
         call.answer(new Reply.Int(victim.size()));
-        victim.forEach(client -> end(call.client(), client));
-    }
-
-    /** Disconnects a client. A client that kills itself receives its reply first. */
-    private static void end(Client killer, Client victim) {
-        if (killer == victim) {
-            victim.closeAfterAnswers();
-        } else {
-            victim.close();
-        }
+        victim.forEach(client -> client.disconnect(call.client()));
     }
 }

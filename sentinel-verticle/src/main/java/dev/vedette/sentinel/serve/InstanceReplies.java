@@ -2,6 +2,7 @@ package dev.vedette.sentinel.serve;
 
 import static dev.vedette.sentinel.decide.Moment.NEVER;
 
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Info;
@@ -37,7 +38,7 @@ final class InstanceReplies {
         addIf(flags, master.failover().inProgress(), "failover_in_progress");
         addIf(flags, master.failover().inProgress() && master.failover().forced(), "force_failover");
         addIf(flags, node.scriptKillSent(), "script_kill_sent");
-        Replies.Fields fields = head(master.name(), node.address(), node.runId(), flags);
+        ReplyValues.Fields fields = head(master.name(), node.address(), node.runId(), flags);
         link(fields, new LinkId.ToNode(master.name(), node.address()), 1);
         if (master.failover().inProgress()) {
             fields.put("failover-state", master.failover().state().word());
@@ -83,7 +84,7 @@ final class InstanceReplies {
         String shown = node.address().shown(access.rules());
         String name = (shown.contains(":") ? "[" + shown + "]" : shown) + ":"
                 + node.address().port();
-        Replies.Fields fields = head(name, node.address(), node.runId(), flags);
+        ReplyValues.Fields fields = head(name, node.address(), node.runId(), flags);
         link(fields, new LinkId.ToNode(master.name(), node.address()), 1);
         pings(fields, node.link());
         if (node.health().down()) {
@@ -115,7 +116,7 @@ final class InstanceReplies {
         for (Master other : access.state().masters()) {
             sharedBy += other.sentinels().has(sentinel.runId()) ? 1 : 0;
         }
-        Replies.Fields fields = head(sentinel.runId(), sentinel.address(), sentinel.runId(), flags);
+        ReplyValues.Fields fields = head(sentinel.runId(), sentinel.address(), sentinel.runId(), flags);
         link(fields, new LinkId.ToPeer(sentinel.runId()), sharedBy);
         pings(fields, link);
         if (sentinel.health().down()) {
@@ -129,8 +130,8 @@ final class InstanceReplies {
                 .build();
     }
 
-    private Replies.Fields head(String name, Address address, @Nullable String runId, List<String> flags) {
-        return new Replies.Fields()
+    private ReplyValues.Fields head(String name, Address address, @Nullable String runId, List<String> flags) {
+        return new ReplyValues.Fields()
                 .put("name", name)
                 .put("ip", address.shown(access.rules()))
                 .put("port", address.port())
@@ -138,17 +139,17 @@ final class InstanceReplies {
                 .put("flags", String.join(",", flags));
     }
 
-    private void link(Replies.Fields fields, LinkId id, int sharedBy) {
+    private void link(ReplyValues.Fields fields, LinkId id, int sharedBy) {
         fields.put("link-pending-commands", access.pendingCommands(id)).put("link-refcount", sharedBy);
     }
 
-    private void pings(Replies.Fields fields, Link link) {
+    private void pings(ReplyValues.Fields fields, Link link) {
         fields.put("last-ping-sent", since(link.unansweredPingMs()))
                 .put("last-ok-ping-reply", since(link.availableMs()))
                 .put("last-ping-reply", since(link.pongMs()));
     }
 
-    private void reported(Replies.Fields fields, DataNode node) {
+    private void reported(ReplyValues.Fields fields, DataNode node) {
         fields.put("info-refresh", since(node.infoMs()))
                 .put("role-reported", node.role() == Info.Role.MASTER ? "master" : "slave")
                 .put("role-reported-time", since(node.roleSinceMs()));
@@ -169,7 +170,7 @@ final class InstanceReplies {
         }
     }
 
-    private static void putIf(Replies.Fields fields, String key, @Nullable String value) {
+    private static void putIf(ReplyValues.Fields fields, String key, @Nullable String value) {
         if (value != null) {
             fields.put(key, value);
         }

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Rules;
@@ -24,13 +25,13 @@ final class SentinelConfigCommands {
         } else if (call.word(2).equalsIgnoreCase("get") && call.size() == 4) {
             configGet(call, call.word(3).toLowerCase(Locale.ROOT));
         } else {
-            call.answer(Replies.error("Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported."));
+            call.answer(ReplyValues.error("Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported."));
         }
     }
 
     private void configGet(Call call, String pattern) {
         SentinelSettings settings = access.settings();
-        Replies.Fields fields = new Replies.Fields();
+        ReplyValues.Fields fields = new ReplyValues.Fields();
         BiConsumer<String, @Nullable String> offer = (name, value) -> {
             if (Glob.matches(pattern, name, false)) {
                 fields.put(name, value == null ? "" : value);
@@ -67,12 +68,12 @@ final class SentinelConfigCommands {
                 credentials = true;
             }
             default -> {
-                call.answer(Replies.error("Invalid argument '" + option + "' to SENTINEL CONFIG SET"));
+                call.answer(ReplyValues.error("Invalid argument '" + option + "' to SENTINEL CONFIG SET"));
                 return;
             }
         }
         if (changed.isEmpty()) {
-            call.answer(Replies.error("Invalid value '" + value + "' to SENTINEL CONFIG SET '" + option + "'"));
+            call.answer(ReplyValues.error("Invalid value '" + value + "' to SENTINEL CONFIG SET '" + option + "'"));
             return;
         }
         access.use(changed.get());
@@ -90,24 +91,25 @@ final class SentinelConfigCommands {
         for (int i = 2; i < call.size(); i += 2) {
             String timer = call.word(i);
             if (i + 1 >= call.size() || access.rules().withTimer(timer, 1) == null) {
-                call.answer(Replies.error("Unknown option or number of arguments for SENTINEL DEBUG '" + timer + "'"));
+                call.answer(
+                        ReplyValues.error("Unknown option or number of arguments for SENTINEL DEBUG '" + timer + "'"));
                 return;
             }
             Optional<Long> ms = Arguments.integer(call.word(i + 1)).filter(n -> n > 0);
             @Nullable Rules changed = ms.isEmpty() ? null : access.rules().withTimer(timer, ms.get());
             if (changed == null) {
-                call.answer(Replies.error(
+                call.answer(ReplyValues.error(
                         "Invalid argument '" + call.word(i + 1) + "' for SENTINEL DEBUG '" + timer + "'"));
                 return;
             }
             access.use(changed);
         }
-        call.answer(Replies.OK);
+        call.answer(ReplyValues.OK);
     }
 
     private void showTimers(Call call) {
         Rules rules = access.rules();
-        call.answer(new Replies.Fields()
+        call.answer(new ReplyValues.Fields()
                 .put("INFO-PERIOD", rules.infoPeriodMs())
                 .put("PING-PERIOD", rules.pingPeriodMs())
                 .put("ASK-PERIOD", rules.askPeriodMs())

@@ -1,7 +1,9 @@
 package dev.vedette.sentinel.serve;
 
+import static dev.vedette.commands.CommandFlag.ADMIN;
 import static dev.vedette.sentinel.serve.Command.command;
 
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Event;
@@ -43,8 +45,8 @@ final class SentinelFamily {
                 .since("2.8.4")
                 .group("sentinel")
                 .arity(-2)
-                .flags("admin")
-                .containing(List.of(
+                .flags(ADMIN)
+                .sub(
                         about("ckquorum", "Checks whether enough sentinels are up for a failover.", 3)
                                 .runs(call -> ofMaster(call, master -> checkQuorum(call, master))),
                         about("config", "Gets or sets sentinel-wide options.", -3)
@@ -57,12 +59,7 @@ final class SentinelFamily {
                                 .runs(call -> StateMachineRequests.ask(access, call, Event.FlushConfig::new)),
                         about("get-master-addr-by-name", "Returns the address of a master.", 3)
                                 .runs(this::masterAddress),
-                        command("sentinel|help", "Lists the subcommands.")
-                                .since("6.2.0")
-                                .group("sentinel")
-                                .arity(2)
-                                .flags("loading", "stale")
-                                .runs(SentinelFamily::help),
+                        help(),
                         about("info-cache", "Shows the last INFO of each data node.", -3)
                                 .runs(this::infoCache),
                         about(
@@ -76,8 +73,8 @@ final class SentinelFamily {
                         about("masters", "Describes all masters.", 2).runs(this::masters),
                         about("monitor", "Starts monitoring a master.", 6).runs(this::monitor),
                         about("myid", "Returns the run ID of this sentinel.", 2)
-                                .runs(call ->
-                                        call.answer(Replies.text(access.state().myId()))),
+                                .runs(call -> call.answer(
+                                        ReplyValues.text(access.state().myId()))),
                         about("pending-scripts", "Lists running and queued scripts.", 2)
                                 .runs(this::pendingScripts),
                         about("remove", "Stops monitoring a master.", 3)
@@ -94,21 +91,21 @@ final class SentinelFamily {
                         about("simulate-failure", "Crashes at a chosen point of the next failover.", -3)
                                 .runs(this::simulateFailure),
                         about("slaves", "Describes the replicas of a master.", 3)
-                                .runs(call -> ofMaster(call, master -> replicas(call, master))))));
+                                .runs(call -> ofMaster(call, master -> replicas(call, master)))));
     }
 
-    private static Command.Draft about(String name, String summary, int arity) {
-        return command("sentinel|" + name, summary)
+    private static Command about(String name, String summary, int arity) {
+        return command(name, summary)
                 .since("2.8.4")
                 .group("sentinel")
                 .arity(arity)
-                .flags("admin");
+                .flags(ADMIN);
     }
 
     private void ofMaster(Call call, Consumer<Master> then) {
         @Nullable Master master = access.state().masters().get(call.word(2));
         if (master == null) {
-            call.answer(Replies.error("No such master with that name"));
+            call.answer(ReplyValues.error("No such master with that name"));
         } else {
             then.accept(master);
         }
@@ -144,11 +141,11 @@ final class SentinelFamily {
     private void masterAddress(Call call) {
         @Nullable Master master = access.state().masters().get(call.word(2));
         if (master == null) {
-            call.answer(Replies.NULL_LIST);
+            call.answer(ReplyValues.NULL_LIST);
             return;
         }
         Address address = master.currentAddress();
-        call.answer(Replies.texts(List.of(address.shown(access.rules()), String.valueOf(address.port()))));
+        call.answer(ReplyValues.texts(List.of(address.shown(access.rules()), String.valueOf(address.port()))));
     }
 
     private void checkQuorum(Call call, Master master) {
@@ -169,7 +166,7 @@ final class SentinelFamily {
             List<Reply> nodes = new ArrayList<>();
             nodes.add(cached(name, master.node()));
             master.replicas().forEach(replica -> nodes.add(cached(name, replica.node())));
-            all.add(Replies.text(name));
+            all.add(ReplyValues.text(name));
             all.add(new Reply.Array(nodes));
         });
         call.answer(new Reply.Array(all));
@@ -179,14 +176,14 @@ final class SentinelFamily {
         Optional<String> info = access.cachedInfo(new LinkId.ToNode(master, node.address()));
         return Reply.Array.of(
                 new Reply.Int(node.infoMs() == Moment.NEVER ? 0 : access.nowMs() - node.infoMs()),
-                info.<Reply>map(Reply.Bulk::of).orElse(Replies.NULL));
+                info.<Reply>map(Reply.Bulk::of).orElse(ReplyValues.NULL));
     }
 
     private void pendingScripts(Call call) {
         List<Reply> all = new ArrayList<>();
         for (SentinelAccess.Script script : access.scripts()) {
-            all.add(new Replies.Fields()
-                    .put("argv", Replies.texts(script.argv()))
+            all.add(new ReplyValues.Fields()
+                    .put("argv", ReplyValues.texts(script.argv()))
                     .put("flags", script.running() ? "running" : "scheduled")
                     .put("pid", script.pid())
                     .put(script.running() ? "run-time" : "run-delay", script.millis())
@@ -202,13 +199,13 @@ final class SentinelFamily {
         Optional<Long> port = Arguments.integer(call.word(3));
         Optional<Long> epoch = Arguments.integer(call.word(4));
         if (port.isEmpty() || epoch.isEmpty()) {
-            call.answer(Replies.error(NOT_AN_INTEGER));
+            call.answer(ReplyValues.error(NOT_AN_INTEGER));
             return;
         }
         String candidate = call.word(5);
         locate(call.word(2), port.get(), found -> {
             if (found.isEmpty()) {
-                call.answer(Reply.Array.of(new Reply.Int(0), Replies.text("*"), new Reply.Int(0)));
+                call.answer(Reply.Array.of(new Reply.Int(0), ReplyValues.text("*"), new Reply.Int(0)));
             } else {
                 StateMachineRequests.ask(
                         access,
@@ -232,19 +229,19 @@ final class SentinelFamily {
         Optional<Long> quorum = Arguments.integer(call.word(5));
         Optional<Long> port = Arguments.integer(call.word(4));
         if (quorum.isEmpty()) {
-            call.answer(Replies.error("Invalid quorum"));
+            call.answer(ReplyValues.error("Invalid quorum"));
         } else if (port.isEmpty()) {
-            call.answer(Replies.error("Invalid port"));
+            call.answer(ReplyValues.error("Invalid port"));
         } else if (quorum.get() <= 0) {
-            call.answer(Replies.error("Quorum must be 1 or greater."));
+            call.answer(ReplyValues.error("Quorum must be 1 or greater."));
         } else {
             boolean validPort = port.get() >= 0 && port.get() <= 65535;
             int quorumCount = (int) Math.min(quorum.get(), Integer.MAX_VALUE);
             locate(call.word(3), validPort ? port.get() : 0, found -> {
                 if (found.isEmpty()) {
-                    call.answer(Replies.error("Invalid IP address or hostname specified"));
+                    call.answer(ReplyValues.error("Invalid IP address or hostname specified"));
                 } else if (!validPort) {
-                    call.answer(Replies.error("Invalid port number."));
+                    call.answer(ReplyValues.error("Invalid port number."));
                 } else {
                     StateMachineRequests.ask(
                             access,
@@ -272,11 +269,11 @@ final class SentinelFamily {
                 case "crash-after-election" -> failures.add(State.SimulatedFailure.CRASH_AFTER_ELECTION);
                 case "crash-after-promotion" -> failures.add(State.SimulatedFailure.CRASH_AFTER_PROMOTION);
                 case "help" -> {
-                    call.answer(Replies.texts(List.of("crash-after-election", "crash-after-promotion")));
+                    call.answer(ReplyValues.texts(List.of("crash-after-election", "crash-after-promotion")));
                     return;
                 }
                 default -> {
-                    call.answer(Replies.error("Unknown failure simulation specified"));
+                    call.answer(ReplyValues.error("Unknown failure simulation specified"));
                     return;
                 }
             }
@@ -284,48 +281,50 @@ final class SentinelFamily {
         StateMachineRequests.ask(access, call, (at, id) -> new Event.SimulateFailure(at, id, failures));
     }
 
-    private static void help(Call call) {
-        call.answer(Help.of(
-                "SENTINEL",
-                "CKQUORUM <master-name>",
-                "    Check whether enough sentinels are up to reach the quorum and authorize a failover.",
-                "CONFIG SET <param> <value>",
-                "    Set a sentinel-wide option.",
-                "CONFIG GET <param>",
-                "    Show sentinel-wide options.",
-                "DEBUG [<param> <value> ...]",
-                "    Show all timers in milliseconds, or change some.",
-                "FAILOVER <master-name>",
-                "    Force a failover, even if the other sentinels do not agree.",
-                "FLUSHCONFIG",
-                "    Rewrite the configuration file with the current state.",
-                "GET-MASTER-ADDR-BY-NAME <master-name>",
-                "    Return the IP and port of a master.",
-                "INFO-CACHE <master-name> [<master-name> ...]",
-                "    Show the last INFO of masters and their replicas.",
-                "IS-MASTER-DOWN-BY-ADDR <ip> <port> <current-epoch> <runid>",
-                "    Report whether this sentinel sees the master as down, and vote if a run ID is given.",
-                "MASTER <master-name>",
-                "    Describe a master.",
-                "MASTERS",
-                "    Describe all masters.",
-                "MONITOR <name> <ip> <port> <quorum>",
-                "    Start monitoring a master.",
-                "MYID",
-                "    Return the run ID of this sentinel.",
-                "PENDING-SCRIPTS",
-                "    List running and queued scripts.",
-                "REMOVE <master-name>",
-                "    Stop monitoring a master.",
-                "REPLICAS <master-name>",
-                "    Describe the replicas of a master.",
-                "RESET <pattern>",
-                "    Clear the known replicas and sentinels of masters whose names match.",
-                "SENTINELS <master-name>",
-                "    Describe the other sentinels of a master.",
-                "SET <master-name> <option> <value> [<option> <value> ...]",
-                "    Change settings of a master.",
-                "SIMULATE-FAILURE [CRASH-AFTER-ELECTION] [CRASH-AFTER-PROMOTION] [HELP]",
-                "    Crash at a chosen point of the next failover."));
+    private static Command help() {
+        return Command.help(
+                        "sentinel",
+                        "6.2.0",
+                        "CKQUORUM <master-name>",
+                        "    Check whether enough sentinels are up to reach the quorum and authorize a failover.",
+                        "CONFIG SET <param> <value>",
+                        "    Set a sentinel-wide option.",
+                        "CONFIG GET <param>",
+                        "    Show sentinel-wide options.",
+                        "DEBUG [<param> <value> ...]",
+                        "    Show all timers in milliseconds, or change some.",
+                        "FAILOVER <master-name>",
+                        "    Force a failover, even if the other sentinels do not agree.",
+                        "FLUSHCONFIG",
+                        "    Rewrite the configuration file with the current state.",
+                        "GET-MASTER-ADDR-BY-NAME <master-name>",
+                        "    Return the IP and port of a master.",
+                        "INFO-CACHE <master-name> [<master-name> ...]",
+                        "    Show the last INFO of masters and their replicas.",
+                        "IS-MASTER-DOWN-BY-ADDR <ip> <port> <current-epoch> <runid>",
+                        "    Report whether this sentinel sees the master as down, and vote if a run ID is given.",
+                        "MASTER <master-name>",
+                        "    Describe a master.",
+                        "MASTERS",
+                        "    Describe all masters.",
+                        "MONITOR <name> <ip> <port> <quorum>",
+                        "    Start monitoring a master.",
+                        "MYID",
+                        "    Return the run ID of this sentinel.",
+                        "PENDING-SCRIPTS",
+                        "    List running and queued scripts.",
+                        "REMOVE <master-name>",
+                        "    Stop monitoring a master.",
+                        "REPLICAS <master-name>",
+                        "    Describe the replicas of a master.",
+                        "RESET <pattern>",
+                        "    Clear the known replicas and sentinels of masters whose names match.",
+                        "SENTINELS <master-name>",
+                        "    Describe the other sentinels of a master.",
+                        "SET <master-name> <option> <value> [<option> <value> ...]",
+                        "    Change settings of a master.",
+                        "SIMULATE-FAILURE [CRASH-AFTER-ELECTION] [CRASH-AFTER-PROMOTION] [HELP]",
+                        "    Crash at a chosen point of the next failover.")
+                .group("sentinel");
     }
 }

@@ -1,8 +1,17 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.acl.Acl;
+import dev.vedette.acl.AclCommands;
+import dev.vedette.acl.AclException;
+import dev.vedette.acl.Denial;
+import dev.vedette.acl.Login;
+import dev.vedette.acl.UserLine;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.CommandTable;
+import dev.vedette.commands.Errors;
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.net.AcceptPause;
-import dev.vedette.sentinel.acl.AclUser;
-import dev.vedette.sentinel.acl.AclUsers;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
@@ -22,9 +31,11 @@ import io.vertx.core.net.SocketAddress;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -44,8 +55,8 @@ public final class SentinelServer {
     private final @Nullable Encryption encryption;
     private final Logger log;
     private final ServerContext context;
-    private final CommandTable table;
-    private final AclUsers users;
+    private final CommandTable<Command> table;
+    private final Acl acl;
     private final ServerFamily server;
     private final ServerContext.Counters counters;
     private final List<NetServer> servers = new ArrayList<>();
@@ -73,25 +84,25 @@ public final class SentinelServer {
         this.vertx = vertx;
         this.access = access;
         this.log = log;
-        this.table = new CommandTable(access.config().renamedCommands());
-        this.users = new AclUsers(table, access.config().newUsersUseAllChannels());
-        this.context =
-                new ServerContext(table, users, new AclLog(access.config().aclLogMaxLen()));
+        this.context = new ServerContext(access.config(), log);
+        this.table = context.table();
+        this.acl = context.acl();
         this.counters = context.counters();
         this.server = new ServerFamily(
                 context,
                 access,
                 new ServerFamily.Facts(executable, configFile, version, ServerFamily.newRunId(), access.nowMs()),
                 encryption);
-        table.declare(server.commands());
-        table.declare(new ConnectionFamily(context, access).commands());
-        table.declare(new PubSubFamily(context, access).commands());
-        table.declare(new AclFamily(context, access, log).commands());
-        table.declare(new SentinelFamily(access).commands());
+        table.add(List.of(
+                server.commands(),
+                new ConnectionFamily(context).commands(),
+                new PubSubFamily(access).commands(),
+                List.of(Command.of(new AclCommands(acl).command(), Call::client)),
+                new SentinelFamily(access).commands()));
     }
 
-    public AclUsers users() {
-        return users;
+    public Acl acl() {
+        return acl;
     }
 
     /**
@@ -189,16 +200,14 @@ public final class SentinelServer {
                     });
         }
         counters.connections++;
-        AclUser user = users.named(AclUsers.DEFAULT).orElseThrow(); // the default user always exists
-        Client client =
-                new Client(++lastClientId, new SocketOutlet(socket, log), user, users.defaultIsOpen(), access.nowMs());
+        Client client = new Client(++lastClientId, new SocketOutlet(socket, log), acl.defaultUser(), access::nowMs);
         if (closed || context.clients().size() >= access.config().maxClients()) {
             counters.rejectedConnections++;
             client.push(new Reply.Error("ERR max number of clients reached"));
             client.close();
             return;
         }
-        if (access.config().protectedMode() && users.defaultIsOpen() && !isLoopback(socket)) {
+        if (access.config().protectedMode() && !acl.defaultUser().requiresLogin() && !isLoopback(socket)) {
             counters.rejectedConnections++;
             client.push(new Reply.Error("DENIED This sentinel is in protected mode and has no password: it accepts"
                     + " only loopback connections. Set requirepass, or set protected-mode to no."));
@@ -216,7 +225,7 @@ public final class SentinelServer {
                 decoder.feed(bytes);
                 request.bytes += bytes.length();
                 while (!client.closing()) {
-                    decoder.authenticationMissing(!client.authenticated());
+                    decoder.authenticationMissing(!client.isAuthenticated());
                     byte @Nullable [][] words = decoder.next();
                     if (words == null) {
                         break;
@@ -266,53 +275,52 @@ public final class SentinelServer {
         Call call = Call.by(client, words);
         String name = words.getFirst().toLowerCase(Locale.ROOT);
         if (name.equals("quit")) {
-            call.answer(Replies.OK);
+            call.answer(ReplyValues.OK);
             client.closeAfterAnswers();
             return;
         }
-        switch (table.lookup(words)) {
-            case CommandTable.Lookup.Wrong wrong -> {
-                counters.errorReplies++;
-                call.answer(wrong.answer());
-            }
-            case CommandTable.Lookup.Found found -> run(client, call, found.command());
+        Args args = call.args();
+        Command command = table.resolve(args);
+        if (command == null) {
+            Command container = table.find(args);
+            reject(call, container == null ? Errors.unknownCommand(args) : Errors.unknownSubcommand(args, container));
+            return;
         }
-    }
-
-    private void run(Client client, Call call, Command command) {
-        client.recordCommand(command.name(), access.nowMs());
-        @Nullable Reply refused = refuse(client, command);
-        if (refused != null) {
-            counters.errorReplies++;
-            call.answer(refused);
+        client.recordCommand(command.fullName(), access.nowMs());
+        Consumer<Call> handler = command.handler();
+        if (handler == null || !command.takes(args.count())) {
+            reject(call, Errors.arity(command.fullName()));
+            return;
+        }
+        String refusal = refusal(client, command, args);
+        if (refusal != null) {
+            reject(call, refusal);
             return;
         }
         try {
-            command.handler().run(call);
+            handler.accept(call);
         } catch (RuntimeException bug) {
-            log.log(
-                    Level.ERROR,
-                    "Closing client " + client.address() + " after an internal error in " + command.name(),
-                    bug);
+            log.log(Level.ERROR, "Closing client " + client.address() + " after an internal error in " + command, bug);
             client.close();
         }
     }
 
-    private @Nullable Reply refuse(Client client, Command command) {
-        boolean open = command.flags().contains("no_auth");
-        if (!client.authenticated() && !open) {
-            return new Reply.Error("NOAUTH Authentication required.");
+    private void reject(Call call, String error) {
+        counters.errorReplies++;
+        call.answer(ReplyValues.errorWithCode(error));
+    }
+
+    private @Nullable String refusal(Client client, Command command, Args args) {
+        if (!client.isAuthenticated() && !command.has(CommandFlag.NO_AUTH)) {
+            return Errors.NOAUTH;
         }
-        if (!open
-                && !users.named(client.userName())
-                        .map(user -> user.mayRun(command.name()))
-                        .orElse(false)) {
-            context.aclLog().add("command", command.name(), client, access.nowMs());
-            return new Reply.Error("NOPERM this user has no permissions to run the '" + command.name() + "' command");
+        Denial denial = client.user().check(command, args);
+        if (denial != null) {
+            return acl.deny(client, denial, Denial.Origin.CLIENT);
         }
-        if (client.onlySubscribes() && !ALLOWED_WHILE_SUBSCRIBED.contains(command.name())) {
-            return Replies.error("Can't execute '" + command.name()
-                    + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context");
+        if (client.onlySubscribes() && !ALLOWED_WHILE_SUBSCRIBED.contains(command.fullName())) {
+            return "ERR Can't execute '" + command.fullName()
+                    + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
         }
         return null;
     }
@@ -321,16 +329,16 @@ public final class SentinelServer {
     public void publish(String channel, String message) {
         for (Client client : context.clients()) {
             if (client.channels().contains(channel)) {
-                client.push(
-                        new Reply.Push(List.of(Replies.text("message"), Replies.text(channel), Replies.text(message))));
+                client.push(new Reply.Push(
+                        List.of(ReplyValues.text("message"), ReplyValues.text(channel), ReplyValues.text(message))));
             }
             for (String pattern : List.copyOf(client.patterns())) {
                 if (Glob.matches(pattern, channel, false)) {
                     client.push(new Reply.Push(List.of(
-                            Replies.text("pmessage"),
-                            Replies.text(pattern),
-                            Replies.text(channel),
-                            Replies.text(message))));
+                            ReplyValues.text("pmessage"),
+                            ReplyValues.text(pattern),
+                            ReplyValues.text(channel),
+                            ReplyValues.text(message))));
                 }
             }
         }
@@ -342,41 +350,43 @@ public final class SentinelServer {
     }
 
     /**
-     * Loads the configured users: requirepass, then the user lines or the ACL file. Call before {@link #open}.
+     * Applies rename-command and loads the configured users. Call before {@link #open}.
      *
      * @return an error message, or empty on success
      */
-    public Optional<String> loadUsers(SentinelConfig config) {
-        config.requirepass().ifPresent(users::requirePassword);
-        if (config.aclFile().isPresent()) {
-            return config.users().isEmpty()
-                    ? AclFamily.readFile(config.aclFile().get(), users)
-                    : Optional.of("The configuration has both 'user' lines and an 'aclfile' directive."
-                            + " Define the users in only one of the two places.");
+    public Optional<String> configure(SentinelConfig config) {
+        // Disable commands first, because another command may take over the name. Ignore the store's commands.
+        for (Map.Entry<String, String> rename : config.renamedCommands().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .toList()) {
+            String refusal =
+                    table.declared(rename.getKey()) == null ? null : table.rename(rename.getKey(), rename.getValue());
+            if (refusal != null) {
+                return Optional.of("rename-command " + rename.getKey() + ": " + refusal);
+            }
         }
-        List<List<String>> included = new ArrayList<>();
-        if (config.included().contains("requirepass")) {
-            config.requirepass()
-                    .ifPresent(password ->
-                            included.add(List.of(AclUsers.DEFAULT, "on", "~*", "&*", "+@all", ">" + password)));
+        List<UserLine> lines = new ArrayList<>();
+        config.includedUsers().forEach(words -> lines.add(new UserLine(words, true)));
+        config.users().stream()
+                .filter(words -> !config.includedUsers().contains(words))
+                .forEach(words -> lines.add(new UserLine(words, false)));
+        try {
+            acl.load(lines, config.included().contains("requirepass"));
+            return Optional.empty();
+        } catch (AclException invalid) {
+            return Optional.of(invalid.text());
         }
-        included.addAll(config.includedUsers());
-        return users.noteIncluded(included).or(() -> users.declare(config.users()));
     }
 
     /** Executes a console command with a temporary client, and passes the raw RESP reply to {@code answer} once. */
     public void answerConsole(NodeCommand command, Consumer<Buffer> answer) {
         ConsoleOutlet outlet = new ConsoleOutlet(answer);
-        AclUser user = users.named(AclUsers.DEFAULT).orElseThrow(); // the default user always exists
-        Client client = new Client(++lastClientId, outlet, user, users.defaultIsOpen(), access.nowMs());
-        if (!command.password().isEmpty()) {
-            String name = command.user().isEmpty() ? AclUsers.DEFAULT : command.user();
-            Optional<AclUser> known = users.authenticate(ByteText.encode(name), ByteText.encode(command.password()));
-            if (known.isEmpty()) {
-                client.push(new Reply.Error("WRONGPASS invalid username-password pair or user is disabled."));
-                return;
-            }
-            client.authenticateAs(known.get());
+        Client client = new Client(++lastClientId, outlet, acl.defaultUser(), access::nowMs);
+        String name = command.user().isEmpty() ? Acl.DEFAULT : ByteText.encode(command.user());
+        if (!command.password().isEmpty()
+                && !acl.login(client, "auth", name, command.password().getBytes(StandardCharsets.UTF_8))) {
+            client.push(new Reply.Error(Login.WRONG_PASSWORD));
+            return;
         }
         if (command.arguments().isEmpty()) {
             client.push(new Reply.Error("ERR empty command"));

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Event.Setting;
 import dev.vedette.wire.resp.Reply;
@@ -60,11 +61,11 @@ final class SentinelSet {
     }
 
     private static Reply unknownOption(String option) {
-        return Replies.error("Unknown option or number of arguments for SENTINEL SET '" + option + "'");
+        return ReplyValues.error("Unknown option or number of arguments for SENTINEL SET '" + option + "'");
     }
 
     private static Reply invalidArgument(String value, String option) {
-        return Replies.error("Invalid argument '" + value + "' for SENTINEL SET '" + option + "'");
+        return ReplyValues.error("Invalid argument '" + value + "' for SENTINEL SET '" + option + "'");
     }
 
     private static @Nullable Reply rename(String option, String from, String to, List<Setting> settings) {
@@ -121,10 +122,10 @@ final class SentinelSet {
 
     private @Nullable Reply refuseScript(String path, boolean notification) {
         if (access.settings().denyScriptsReconfig()) {
-            return Replies.error(SCRIPTS_DENIED);
+            return ReplyValues.error(SCRIPTS_DENIED);
         }
         if (!path.isEmpty() && !access.isExecutable(path)) {
-            return Replies.error((notification ? "Notification script" : "Client reconfiguration script")
+            return ReplyValues.error((notification ? "Notification script" : "Client reconfiguration script")
                     + " seems non existing or non executable");
         }
         return null;

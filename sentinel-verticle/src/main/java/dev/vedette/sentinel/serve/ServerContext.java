@@ -1,6 +1,11 @@
 package dev.vedette.sentinel.serve;
 
-import dev.vedette.sentinel.acl.AclUsers;
+import dev.vedette.acl.Acl;
+import dev.vedette.acl.AclHost;
+import dev.vedette.commands.CommandTable;
+import dev.vedette.sentinel.config.SentinelConfig;
+import java.lang.System.Logger;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,28 +23,43 @@ final class ServerContext {
         long bytesIn;
     }
 
-    private final CommandTable table;
-    private final AclUsers users;
-    private final AclLog aclLog;
+    private final CommandTable<Command> table = new CommandTable<>();
     private final Counters counters = new Counters();
     private final Map<Long, Client> clients = new LinkedHashMap<>();
+    private final Acl acl;
 
-    ServerContext(CommandTable table, AclUsers users, AclLog aclLog) {
-        this.table = table;
-        this.users = users;
-        this.aclLog = aclLog;
+    ServerContext(SentinelConfig config, Logger log) {
+        this.acl = new Acl(table, new Host(config, clients.values()), log);
     }
 
-    CommandTable table() {
+    private record Host(SentinelConfig config, Collection<Client> connected) implements AclHost {
+        @Override
+        public Collection<Client> clients() {
+            return List.copyOf(connected);
+        }
+
+        @Override
+        public long nowMillis() {
+            return System.currentTimeMillis();
+        }
+
+        @Override
+        public String setting(String directive) {
+            return config.show(directive);
+        }
+
+        @Override
+        public Path resolve(String path) {
+            return config.resolve(path);
+        }
+    }
+
+    CommandTable<Command> table() {
         return table;
     }
 
-    AclUsers users() {
-        return users;
-    }
-
-    AclLog aclLog() {
-        return aclLog;
+    Acl acl() {
+        return acl;
     }
 
     Counters counters() {

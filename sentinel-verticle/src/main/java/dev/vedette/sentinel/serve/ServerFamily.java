@@ -1,12 +1,21 @@
 package dev.vedette.sentinel.serve;
 
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.NO_MULTI;
+import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.sentinel.decide.Moment.NEVER;
 import static dev.vedette.sentinel.serve.Command.command;
 
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.CommandCommands;
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.State;
-import dev.vedette.syntax.Glob;
 import dev.vedette.wire.resp.RedisVersion;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
@@ -22,11 +31,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Implements INFO, ROLE, SHUTDOWN and COMMAND. */
+/** Implements INFO, ROLE and SHUTDOWN. */
 final class ServerFamily {
 
     private static final List<String> SECTIONS = List.of("server", "clients", "cpu", "stats", "tls", "sentinel");
@@ -62,120 +70,22 @@ final class ServerFamily {
         return List.of(
                 command("info", "Returns information about the sentinel and its monitored masters.")
                         .arity(-1)
-                        .flags("loading", "stale")
-                        .acl("dangerous")
+                        .flags(LOADING, STALE)
+                        .acl(AclCategory.DANGEROUS)
                         .tips("nondeterministic_output", "request_policy:all_shards", "response_policy:special")
                         .runs(call -> call.answer(
-                                Replies.text(info(sections(call.words().subList(1, call.size())))))),
+                                ReplyValues.text(info(sections(call.words().subList(1, call.size())))))),
                 command("role", "Returns the role 'sentinel' and the names of the monitored masters.")
                         .since("2.8.12")
-                        .flags("noscript", "loading", "stale", "fast")
-                        .acl("admin", "dangerous")
+                        .arity(1)
+                        .flags(NOSCRIPT, LOADING, STALE, FAST)
+                        .acl(AclCategory.ADMIN, AclCategory.DANGEROUS)
                         .runs(this::role),
                 command("shutdown", "Shuts down the sentinel.")
                         .arity(-1)
-                        .flags("admin", "noscript", "loading", "stale", "no_multi", "allow_busy")
+                        .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
                         .runs(this::shutdown),
-                command("command", "Describes commands.")
-                        .since("2.8.13")
-                        .arity(-1)
-                        .flags("loading", "stale")
-                        .acl("connection")
-                        .tips("nondeterministic_output_order")
-                        .with(List.of(
-                                about("count", "Counts the commands.", "2.8.13", 2)
-                                        .runs(call -> call.answer(new Reply.Int(
-                                                server.table().commands().size()))),
-                                about("docs", "Returns the documentation of commands.", "7.0.0", -2)
-                                        .tips("nondeterministic_output_order")
-                                        .runs(this::docs),
-                                about("getkeys", "Extracts the keys from a command's arguments.", "2.8.13", -4)
-                                        .runs(this::noKeys),
-                                about("getkeysandflags", "Extracts the keys from a command's arguments.", "7.0.0", -4)
-                                        .runs(this::noKeys),
-                                about("help", "Lists the subcommands.", "5.0.0", 2)
-                                        .runs(call -> call.answer(Help.of(
-                                                "COMMAND",
-                                                "(no subcommand)",
-                                                "    Describe all commands.",
-                                                "COUNT",
-                                                "    Count the commands.",
-                                                "DOCS [<command> ...]",
-                                                "    Return the documentation of commands.",
-                                                "INFO [<command> ...]",
-                                                "    Describe commands.",
-                                                "LIST [FILTERBY (ACLCAT <cat>|PATTERN <pattern>|MODULE <module>)]",
-                                                "    List the command names."))),
-                                about("info", "Describes commands.", "2.8.13", -2)
-                                        .tips("nondeterministic_output_order")
-                                        .runs(this::commandInfo),
-                                about("list", "Lists the command names.", "7.0.0", -2)
-                                        .tips("nondeterministic_output_order")
-                                        .runs(this::commandList)))
-                        .runs(this::commandInfo));
-    }
-
-    private static Command.Draft about(String name, String summary, String since, int arity) {
-        return command("command|" + name, summary)
-                .since(since)
-                .arity(arity)
-                .flags("loading", "stale")
-                .acl("connection");
-    }
-
-    // ------------------------------------------------------------------ COMMAND
-
-    private void docs(Call call) {
-        Replies.Fields docs = new Replies.Fields();
-        if (call.size() == 2) {
-            server.table().commands().forEach(command -> docs.put(command.name(), CommandTable.docs(command)));
-        }
-        for (String name : call.words().subList(2, call.size())) {
-            server.table().named(name).ifPresent(command -> docs.put(command.name(), CommandTable.docs(command)));
-        }
-        call.answer(docs.build());
-    }
-
-    private void noKeys(Call call) {
-        switch (server.table().lookup(call.words().subList(2, call.size()))) {
-            case CommandTable.Lookup.Wrong wrong -> call.answer(Replies.error("Invalid command specified"));
-            case CommandTable.Lookup.Found found -> call.answer(Replies.error("The command has no key arguments"));
-        }
-    }
-
-    private void commandInfo(Call call) {
-        List<Reply> described = new ArrayList<>();
-        if (call.size() <= 2) {
-            server.table().commands().forEach(command -> described.add(CommandTable.info(command)));
-        } else {
-            for (String name : call.words().subList(2, call.size())) {
-                Optional<Command> command = server.table().named(name);
-                described.add(command.map(CommandTable::info).orElse(Replies.NULL_LIST));
-            }
-        }
-        call.answer(new Reply.Array(described));
-    }
-
-    private void commandList(Call call) {
-        List<String> names = new ArrayList<>(server.table().all());
-        if (call.size() == 5 && call.word(2).equalsIgnoreCase("filterby")) {
-            String wanted = call.word(4);
-            switch (call.word(3).toLowerCase(Locale.ROOT)) {
-                case "module" -> names.clear();
-                case "aclcat" ->
-                    names.removeIf(
-                            name -> !server.table().categoriesOf(name).contains(wanted.toLowerCase(Locale.ROOT)));
-                case "pattern" -> names.removeIf(name -> !Glob.matches(wanted, name, true));
-                default -> {
-                    call.answer(Replies.error("syntax error"));
-                    return;
-                }
-            }
-        } else if (call.size() != 2) {
-            call.answer(Replies.error("syntax error"));
-            return;
-        }
-        call.answer(Replies.texts(names));
+                Command.of(new CommandCommands(server.table()).command(), Call::client));
     }
 
     // ------------------------------------------------------------------ ROLE, SHUTDOWN
@@ -183,7 +93,7 @@ final class ServerFamily {
     private void role(Call call) {
         List<String> names = new ArrayList<>();
         access.state().masters().forEach(master -> names.add(master.name()));
-        call.answer(Reply.Array.of(Replies.text("sentinel"), Replies.texts(names)));
+        call.answer(Reply.Array.of(ReplyValues.text("sentinel"), ReplyValues.texts(names)));
     }
 
     private void shutdown(Call call) {
@@ -194,9 +104,9 @@ final class ServerFamily {
         boolean contradicts =
                 words.contains("abort") && words.size() > 1 || words.contains("save") && words.contains("nosave");
         if (contradicts || !SHUTDOWN_WORDS.containsAll(words)) {
-            call.answer(Replies.error("syntax error"));
+            call.answer(ReplyValues.error("syntax error"));
         } else if (words.contains("abort")) {
-            call.answer(Replies.error("No shutdown in progress."));
+            call.answer(ReplyValues.error("No shutdown in progress."));
         } else {
             // As in Redis, a successful SHUTDOWN closes the connection without a reply.
             access.exit(0);

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -19,14 +20,14 @@ final class StateMachineRequests {
         return switch (outcome) {
             case Effect.Reply reply ->
                 switch (reply.outcome()) {
-                    case Effect.Outcome.Ok ok -> Replies.OK;
+                    case Effect.Outcome.Ok ok -> ReplyValues.OK;
                     case Effect.Outcome.Count count -> new Reply.Int(count.value());
                     case Effect.Outcome.Failed failed -> new Reply.Error(ByteText.decode(failed.text()));
                 };
             case Effect.AnswerMasterDown answer ->
                 Reply.Array.of(
                         new Reply.Int(answer.down() ? 1 : 0),
-                        Replies.text(orStar(answer.leader())),
+                        ReplyValues.text(orStar(answer.leader())),
                         new Reply.Int(answer.leaderEpoch()));
             default -> throw new IllegalArgumentException("not a reply effect: " + outcome);
         };

@@ -27,8 +27,7 @@ public interface AccessControl {
     /**
      * Checks a command called by the client's script.
      *
-     * @return the reason for denial, to be appended to a message about the script's user, or null if the command is
-     *     allowed
+     * @return the error reply without the leading minus, or null if the command is allowed
      */
     @Nullable
     String scriptRefusal(Session session, Command command, Args args);

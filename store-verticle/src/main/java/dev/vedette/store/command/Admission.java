@@ -3,12 +3,12 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
+import dev.vedette.commands.KeyPositions;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,11 +49,11 @@ final class Admission {
         if (command == null) {
             session.lastCommand = "NULL";
             if (found != null) {
-                reject(session, null, unknownSubcommand(args, found));
+                reject(session, null, Errors.unknownSubcommand(args, found));
             } else if (args.is(0, "post") || args.is(0, "host:")) {
                 closeCrossProtocolClient(session);
             } else {
-                reject(session, null, unknown(args));
+                reject(session, null, Errors.unknownCommand(args));
             }
             return null;
         }
@@ -143,26 +143,5 @@ final class Admission {
                             + " a cross-protocol scripting attempt from a web page. The connection was closed.");
         }
         session.connection().closeNow();
-    }
-
-    static String unknown(Args args) {
-        StringBuilder text = new StringBuilder("ERR unknown command '")
-                .append(shorten(args.latin(0), 128))
-                .append("', with args beginning with: ");
-        int start = text.length();
-        for (int i = 1; i < args.count() && text.length() - start < 128; i++) {
-            String shown = shorten(args.latin(i), 128 - (text.length() - start));
-            text.append('\'').append(shown).append("' ");
-        }
-        return text.toString();
-    }
-
-    private static String unknownSubcommand(Args args, Command container) {
-        return "ERR unknown subcommand '" + shorten(args.latin(1), 128) + "'. Try "
-                + container.name().toUpperCase(Locale.ROOT) + " HELP.";
-    }
-
-    private static String shorten(String text, int max) {
-        return text.length() <= max ? text : text.substring(0, max);
     }
 }

@@ -1,6 +1,7 @@
 package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.client.KeyWaits;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Clock;
@@ -43,7 +44,7 @@ public final class BlockedClients {
     private final Clock clock;
     private final Dataset dataset;
     private final KeyWaits keyWaits;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final CommandRunner runner;
     private final CommandRecorder recorder;
     private final Scripts scripts;
@@ -59,7 +60,7 @@ public final class BlockedClients {
             Clock clock,
             Dataset dataset,
             KeyWaits keyWaits,
-            CommandTable commands,
+            CommandTable<Command> commands,
             CommandRunner runner,
             CommandRecorder recorder,
             Scripts scripts) {

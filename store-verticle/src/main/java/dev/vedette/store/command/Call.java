@@ -1,6 +1,7 @@
 package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.client.KeyWaits;
 import dev.vedette.store.dataset.Dataset;
@@ -43,7 +44,7 @@ public final class Call extends Request {
     private final KeyWaits keyWaits;
     private final MemoryHeadroom headroom;
     private final ServerStats stats;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final Dispatcher dispatcher;
     private final Propagation propagation;
     private final long[] prefetchHashes = new long[PREFETCH_BATCH];
@@ -61,7 +62,7 @@ public final class Call extends Request {
             KeyWaits keyWaits,
             MemoryHeadroom headroom,
             ServerStats stats,
-            CommandTable commands,
+            CommandTable<Command> commands,
             Dispatcher dispatcher,
             Session session) {
         super(session.replies());
@@ -195,7 +196,7 @@ public final class Call extends Request {
         return stats;
     }
 
-    public CommandTable commands() {
+    public CommandTable<Command> commands() {
         return commands;
     }
 

@@ -2,6 +2,7 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.KeyPositions;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;

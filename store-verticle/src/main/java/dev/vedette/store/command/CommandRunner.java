@@ -3,6 +3,9 @@ package dev.vedette.store.command;
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.CommandTable;
+import dev.vedette.commands.Errors;
+import dev.vedette.commands.KeyPositions;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.client.Tracking;
 import dev.vedette.store.dataset.Dataset;
@@ -30,7 +33,7 @@ public final class CommandRunner {
     private final Dataset dataset;
     private final ClientState clients;
     private final MemoryState memory;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final AccessControl accessControl;
     private final CommandChecks checks;
     private final CommandRecorder recorder;
@@ -53,7 +56,7 @@ public final class CommandRunner {
             Dataset dataset,
             ClientState clients,
             MemoryState memory,
-            CommandTable commands,
+            CommandTable<Command> commands,
             AccessControl accessControl,
             CommandChecks checks,
             CommandRecorder recorder,
@@ -100,7 +103,7 @@ public final class CommandRunner {
     public void executeQueued(Session session, Args args) {
         Command command = commands.resolve(args);
         if (command == null || command.handler() == null) {
-            String error = Admission.unknown(args);
+            String error = Errors.unknownCommand(args);
             recorder.replyError(session, error);
             errorsCounted++;
             return;

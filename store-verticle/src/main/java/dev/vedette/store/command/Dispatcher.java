@@ -2,6 +2,7 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
@@ -32,7 +33,7 @@ public final class Dispatcher {
     private final ClientState clients;
     private final MemoryState memory;
     private final ServerStats stats;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final AccessControl accessControl;
     private final Scripts scripts;
     private final ReplicaWrites replicaWrites;
@@ -47,7 +48,7 @@ public final class Dispatcher {
             ClientState clients,
             MemoryState memory,
             ServerStats stats,
-            CommandTable commands,
+            CommandTable<Command> commands,
             AccessControl accessControl,
             Scripts scripts,
             Eviction eviction,

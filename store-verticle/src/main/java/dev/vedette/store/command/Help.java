@@ -1,8 +1,8 @@
 package dev.vedette.store.command;
 
-import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.ReplyValues;
+import dev.vedette.commands.SharedCommand;
 import dev.vedette.store.session.Replies;
-import java.util.Locale;
 
 /** Builds the HELP subcommand that every container command has, so that all of them reply in the same format. */
 public final class Help {
@@ -17,22 +17,11 @@ public final class Help {
      * @param lines each subcommand's usage, followed by its description indented by four spaces
      */
     public static Command of(String container, String since, String... lines) {
-        return Command.command("help", "Lists the subcommands and their usage.")
-                .since(since)
-                .group("server")
-                .arity(2)
-                .flags(CommandFlag.LOADING, CommandFlag.STALE)
-                .runs(call -> write(call.out(), container, lines));
+        return Command.of(SharedCommand.help(container, since, lines), call -> call);
     }
 
     /** Writes the help reply. Use this directly if HELP is an argument instead of a subcommand. */
     public static void write(Replies out, String container, String... lines) {
-        out.array(lines.length + 3);
-        out.simple(container.toUpperCase(Locale.ROOT) + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");
-        for (String line : lines) {
-            out.simple(line);
-        }
-        out.simple("HELP");
-        out.simple("    Print this help.");
+        Command.write(out, ReplyValues.help(container, lines));
     }
 }

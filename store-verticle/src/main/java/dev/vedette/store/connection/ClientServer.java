@@ -1,7 +1,8 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.client.ClientRegistry;
-import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.dataset.Dataset;
@@ -64,7 +65,7 @@ public final class ClientServer {
             ClientRegistry registry,
             MemoryState memory,
             ServerStats stats,
-            CommandTable commands,
+            CommandTable<Command> commands,
             Endpoints endpoints,
             Dispatcher dispatcher,
             Users users,

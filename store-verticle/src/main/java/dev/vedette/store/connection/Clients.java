@@ -2,10 +2,10 @@ package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.net.AcceptPause;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
@@ -53,7 +53,7 @@ final class Clients {
     final ClientRegistry registry;
     final MemoryState memory;
     final ServerStats stats;
-    final CommandTable commands;
+    final CommandTable<Command> commands;
     private final Dispatcher dispatcher;
     private final Executor loop;
     private final Users users;
@@ -86,7 +86,7 @@ final class Clients {
             ClientRegistry registry,
             MemoryState memory,
             ServerStats stats,
-            CommandTable commands,
+            CommandTable<Command> commands,
             Dispatcher dispatcher,
             Users users,
             IoThreads ioThreads,

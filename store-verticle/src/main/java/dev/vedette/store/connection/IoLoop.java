@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.command.CommandTable;
+import dev.vedette.commands.CommandTable;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.thread.Doorbell;
 import dev.vedette.store.thread.Mailbox;
 import io.netty.buffer.ByteBuf;
@@ -36,7 +37,12 @@ final class IoLoop {
     private long published;
     private volatile boolean waiting;
 
-    IoLoop(EventLoop eventLoop, Mailbox.Reader orders, Mailbox.Writer reports, Doorbell store, CommandTable commands) {
+    IoLoop(
+            EventLoop eventLoop,
+            Mailbox.Reader orders,
+            Mailbox.Writer reports,
+            Doorbell store,
+            CommandTable<Command> commands) {
         this.eventLoop = eventLoop;
         this.orders = orders;
         this.reports = reports;

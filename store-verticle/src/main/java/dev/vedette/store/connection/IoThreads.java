@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.command.CommandTable;
+import dev.vedette.commands.CommandTable;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.stats.ServerStats;
@@ -41,7 +42,7 @@ final class IoThreads {
     private final Instance instance;
     private final Dataset dataset;
     private final ServerStats stats;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final IoPolicy policy;
     private final List<LoopLink> links = new ArrayList<>();
     private final Runnable endIteration = this::endIteration;
@@ -51,7 +52,12 @@ final class IoThreads {
     private boolean publishScheduled;
     private boolean behindReplicas;
 
-    IoThreads(ContextInternal context, Instance instance, Dataset dataset, ServerStats stats, CommandTable commands) {
+    IoThreads(
+            ContextInternal context,
+            Instance instance,
+            Dataset dataset,
+            ServerStats stats,
+            CommandTable<Command> commands) {
         this.context = context;
         this.storeLoop = context.nettyEventLoop();
         this.instance = instance;

@@ -1,8 +1,8 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.KeyHash;
@@ -203,7 +203,7 @@ final class Lookahead {
 
     /** Returns the current command, or null if its name is unknown. */
     @Nullable
-    Command command(CommandTable table) {
+    Command command(CommandTable<Command> table) {
         return prepared ? table.declared().get(numbers[at]) : table.find(commands[at]);
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.command.CommandTable;
+import dev.vedette.commands.CommandTable;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.thread.Doorbell;
 import dev.vedette.store.thread.Mailbox;
@@ -50,7 +51,7 @@ final class LoopLink {
      */
     LoopLink(
             Keyspace keyspace,
-            CommandTable commands,
+            CommandTable<Command> commands,
             EventLoop storeLoop,
             Doorbell storeBell,
             EventLoop ioLoop,

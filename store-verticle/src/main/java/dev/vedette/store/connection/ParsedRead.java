@@ -1,8 +1,8 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.thread.Mailbox;
 import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;
@@ -127,11 +127,11 @@ final class ParsedRead {
             }
         }
 
-        private final CommandTable commands;
+        private final CommandTable<Command> commands;
         private final RequestParser parser = new RequestParser(new SmallArguments());
         private final Args args = new Args();
 
-        Encoder(CommandTable commands) {
+        Encoder(CommandTable<Command> commands) {
             this.commands = commands;
         }
 

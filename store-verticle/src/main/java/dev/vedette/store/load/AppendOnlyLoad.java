@@ -3,10 +3,11 @@ package dev.vedette.store.load;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.commands.CommandTable;
 import dev.vedette.file.FileErrors;
 import dev.vedette.store.appendonly.StoredFiles;
 import dev.vedette.store.appendonly.StoredPosition;
-import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.connection.FileFeed;
@@ -51,7 +52,7 @@ final class AppendOnlyLoad {
 
     private final Instance instance;
     private final Dataset dataset;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final Dispatcher dispatcher;
     private final DumpLoader loader;
     private final SnapshotEnvironment environment;
@@ -72,7 +73,7 @@ final class AppendOnlyLoad {
     AppendOnlyLoad(
             Instance instance,
             Dataset dataset,
-            CommandTable commands,
+            CommandTable<Command> commands,
             Dispatcher dispatcher,
             DumpLoader loader,
             SnapshotEnvironment environment,

@@ -1,11 +1,12 @@
 package dev.vedette.store.load;
 
 import dev.vedette.bus.local.ToStore.LinkState;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.appendonly.StoredPosition;
 import dev.vedette.store.client.Pauses;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.command.PendingReply;
@@ -33,7 +34,7 @@ public final class DatasetLoader {
     private final Instance instance;
     private final Dataset dataset;
     private final Pauses pauses;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final Dispatcher dispatcher;
     private final DumpLoader loader;
     private final AppendOnlyFile appendOnly;
@@ -46,7 +47,7 @@ public final class DatasetLoader {
             Instance instance,
             Dataset dataset,
             Pauses pauses,
-            CommandTable commands,
+            CommandTable<Command> commands,
             Dispatcher dispatcher,
             DumpLoader loader,
             AppendOnlyFile appendOnly,

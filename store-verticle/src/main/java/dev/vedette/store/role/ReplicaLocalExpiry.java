@@ -1,9 +1,9 @@
 package dev.vedette.store.role;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.KeyPositions;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.command.KeyPositions;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.ExpiryMode;

@@ -5,10 +5,10 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.appendonly.ReplicaAddress;
 import dev.vedette.store.appendonly.StoredPosition;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.instance.Instance;
@@ -37,7 +37,7 @@ public final class TailRecovery {
     private static final Set<String> FRAMING = Set.of("select", "multi", "exec", "ping", "replconf");
 
     private final Instance instance;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final OtherServers connections;
     private final StoredPosition.TailRequest request;
     private final Consumer<byte[]> done;
@@ -47,7 +47,7 @@ public final class TailRecovery {
     /** @param done receives the longest reply, or an empty array if there was no valid one */
     public TailRecovery(
             Instance instance,
-            CommandTable commands,
+            CommandTable<Command> commands,
             OtherServers connections,
             StoredPosition.TailRequest request,
             Consumer<byte[]> done) {

@@ -1,5 +1,6 @@
 package dev.vedette.store.session;
 
+import dev.vedette.acl.User;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ public final class Session {
     public int database;
     public boolean authenticated;
     /** The authenticated user. Null means unrestricted access, as for this node's master and internal sessions. */
-    public @Nullable Account account;
+    public @Nullable User account;
     /** The full name of the last recognized command. */
     public String lastCommand = "NULL";
 
@@ -149,7 +150,7 @@ public final class Session {
 
     /** Returns the authenticated user's name, or {@code (superuser)} for an unrestricted session. */
     public String userName() {
-        Account user = account;
+        User user = account;
         return user == null ? "(superuser)" : user.name();
     }
 }

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.command.CommandTable;
+import dev.vedette.store.command.Command;
 import dev.vedette.store.thread.Mailbox;
 import dev.vedette.wire.resp.RespEncoder;
 import io.netty.buffer.ByteBuf;
@@ -25,7 +26,7 @@ class ParsedReadTest {
     private final long seed = System.nanoTime();
     private final String replay = "seed " + seed;
     private final Random random = new Random(seed);
-    private final CommandTable table = new MemoryServer().store.commands;
+    private final CommandTable<Command> table = new MemoryServer().store.commands;
 
     @Test
     void keepsAllBytesAndFindsOnlyWhatTheConnectionsParserFinds() {

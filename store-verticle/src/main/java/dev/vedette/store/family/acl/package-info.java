@@ -1,8 +1,8 @@
 /**
- * Access control: users, ACL rules, permission checks and the ACL command.
+ * The store's side of access control. The engine is in {@link dev.vedette.acl}.
  *
- * <p>Input: ACL commands, the user configuration, and each command that the dispatcher checks. Output: replies, denials
- * and ACL LOG entries. Runs on the store verticle's event loop.
+ * <p>Input: the user configuration, and each command that the dispatcher checks. Output: denials. Runs on the store
+ * verticle's event loop.
  */
 @ApiStatus.Internal
 @NullMarked

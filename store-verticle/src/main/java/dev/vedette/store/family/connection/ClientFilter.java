@@ -1,11 +1,11 @@
 package dev.vedette.store.family.connection;
 
+import dev.vedette.acl.User;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientLine;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.session.Account;
 import dev.vedette.store.session.Session;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -132,7 +132,7 @@ final class ClientFilter {
             case "lib-ver" -> session -> !value.isEmpty() && value.equals(session.options.libraryVersion);
             case "type" -> type(value);
             case "user" -> {
-                Account user = users.account(call.args().bytes(arg));
+                User user = users.account(call.args().bytes(arg));
                 yield user == null ? invalid("ERR No such user '" + value + "'") : session -> user == session.account;
             }
             case "db" -> {

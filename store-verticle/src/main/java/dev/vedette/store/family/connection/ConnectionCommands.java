@@ -9,6 +9,7 @@ import static dev.vedette.commands.CommandFlag.SENTINEL;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.acl.Login;
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
@@ -26,33 +27,25 @@ import java.util.List;
 /** Connection commands: PING, ECHO, AUTH, HELLO, SELECT, RESET and QUIT. */
 public final class ConnectionCommands {
 
-    private static final byte[] DEFAULT_USER = "default".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] PONG_MESSAGE = "pong".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] EMPTY = {};
-    private static final String WRONG_PASSWORD = "WRONGPASS invalid username-password pair or user is disabled.";
 
     private final ServerConfig config;
     private final ClientState clients;
     private final Users users;
+    private final Login login;
 
     public ConnectionCommands(ServerConfig config, ClientState clients, Users users) {
         this.config = config;
         this.clients = clients;
         this.users = users;
+        this.login = new Login(users.acl());
     }
 
     /** Returns the command declarations. */
     public List<Command> family() {
         return List.of(
-                command("auth", "Authenticates the client.")
-                        .since("1.0.0")
-                        .complexity("O(N) for N passwords of the user.")
-                        .group("connection")
-                        .arity(-2)
-                        .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, SENTINEL, ALLOW_BUSY)
-                        .acl(AclCategory.CONNECTION)
-                        .secrets((args, argument) -> argument == 1 || argument == 2)
-                        .runs(this::auth),
+                users.command(login.auth()),
                 command("echo", "Returns the given text.")
                         .since("1.0.0")
                         .complexity("O(1)")
@@ -175,25 +168,6 @@ public final class ConnectionCommands {
         call.out().simple("RESET");
     }
 
-    private void auth(Call call) {
-        if (call.argc() > 3) {
-            call.fail(Errors.SYNTAX);
-            return;
-        }
-        boolean passwordOnly = call.argc() == 2;
-        if (passwordOnly && users.isDefaultOpen()) {
-            call.fail("ERR AUTH <password> called without any password configured for the default user. Are you sure"
-                    + " your configuration is correct?");
-            return;
-        }
-        byte[] name = passwordOnly ? DEFAULT_USER : call.bytes(1);
-        if (users.login(call.session(), call.args(), name, call.bytes(call.argc() - 1))) {
-            call.out().ok();
-        } else {
-            call.fail(WRONG_PASSWORD);
-        }
-    }
-
     // ------------------------------------------------------------------ HELLO
 
     private static boolean isHelloSecret(Args args, int argument) {
@@ -211,49 +185,18 @@ public final class ConnectionCommands {
     }
 
     private void hello(Call call) {
-        long protocol = 0;
-        if (call.argc() >= 2) {
-            protocol = call.integerArg(1, "ERR Protocol version is not an integer or out of range");
-            if (call.failed()) {
-                return;
-            }
-            if (protocol < 2 || protocol > 3) {
-                call.fail("NOPROTO unsupported protocol version");
-                return;
-            }
-        }
-        readHelloOptions(call);
-        if (call.failed()) {
+        Login.Hello hello = login.hello(users.client(call.session()), call.args());
+        if (hello.error() != null) {
+            call.fail(hello.error());
             return;
         }
-        if (!call.session().authenticated) {
-            call.fail("NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO AUTH"
-                    + " <user> <pass> option can be used to authenticate the client and select the RESP protocol"
-                    + " version at the same time");
-            return;
+        if (hello.clientName() != null) {
+            call.session().options.name = hello.clientName();
         }
-        if (protocol != 0) {
-            call.out().setProtocol((int) protocol);
+        if (hello.protocol() != 0) {
+            call.out().setProtocol(hello.protocol());
         }
         replyHello(call);
-    }
-
-    private void readHelloOptions(Call call) {
-        int i = 2;
-        while (i < call.argc() && !call.failed()) {
-            int more = call.argc() - 1 - i;
-            if (call.args().is(i, "auth") && more >= 2) {
-                if (!users.login(call.session(), call.args(), call.bytes(i + 1), call.bytes(i + 2))) {
-                    call.fail(WRONG_PASSWORD);
-                }
-                i += 3;
-            } else if (call.args().is(i, "setname") && more >= 1) {
-                ClientCommands.setName(call, i + 1);
-                i += 2;
-            } else {
-                call.fail("ERR Syntax error in HELLO option '" + call.args().text(i) + "'");
-            }
-        }
     }
 
     private void replyHello(Call call) {

@@ -2,9 +2,9 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.keyspace.Keyspace;
@@ -19,12 +19,12 @@ final class ScriptCalls {
 
     private final Keyspace keyspace;
     private final ServerStats stats;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final Session session;
     /** Set by DEBUG SET-DISABLE-DENY-SCRIPTS: scripts may call noscript commands. */
     boolean allAllowed;
 
-    ScriptCalls(Clock clock, Keyspace keyspace, ServerStats stats, CommandTable commands) {
+    ScriptCalls(Clock clock, Keyspace keyspace, ServerStats stats, CommandTable<Command> commands) {
         this.keyspace = keyspace;
         this.stats = stats;
         this.commands = commands;
@@ -101,7 +101,7 @@ final class ScriptCalls {
         boolean fromMaster = run.caller.kind == Session.Kind.MASTER;
         String denied = fromMaster ? null : dispatcher.accessControl().scriptRefusal(run.caller, command, args);
         if (denied != null) {
-            return "ERR The user executing the script " + denied;
+            return denied;
         }
         if (run.readOnly && (command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE))) {
             return "ERR Write commands are not allowed from read-only scripts.";

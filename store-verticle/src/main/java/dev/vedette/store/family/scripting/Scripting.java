@@ -1,10 +1,10 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.dataset.Dataset;
@@ -47,7 +47,7 @@ public final class Scripting implements Scripts {
     private final Instance instance;
     private final Dataset dataset;
     private final ServerStats stats;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final String reportedVersion;
     private @Nullable Libraries libraries;
     private @Nullable ScriptCalls calls;
@@ -66,7 +66,7 @@ public final class Scripting implements Scripts {
     private @Nullable Dispatcher dispatcher;
     private final List<Runnable> afterwards = new ArrayList<>();
 
-    public Scripting(Instance instance, Dataset dataset, ServerStats stats, CommandTable commands) {
+    public Scripting(Instance instance, Dataset dataset, ServerStats stats, CommandTable<Command> commands) {
         this.instance = instance;
         this.dataset = dataset;
         this.stats = stats;

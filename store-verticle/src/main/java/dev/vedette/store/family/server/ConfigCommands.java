@@ -153,7 +153,7 @@ public final class ConfigCommands {
         dataset.replication.resetCounts();
         dataset.persistence.saves = 0;
         dataset.appendOnly.rewrites = 0;
-        for (Command command : call.commands().allRunnable()) {
+        for (Command command : call.commands().declared()) {
             command.stats.reset();
         }
         call.out().ok();

@@ -5,10 +5,10 @@ import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.dataset.Dataset;
@@ -50,7 +50,7 @@ public final class InfoCommands {
     private final MemoryUse memoryUse;
     private final ServerStats stats;
     private final CommandLogs commandLogs;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final OtherServers otherServers;
     private final NodeFacts facts;
     private final Endpoints endpoints;
@@ -65,7 +65,7 @@ public final class InfoCommands {
             MemoryUse memoryUse,
             ServerStats stats,
             CommandLogs commandLogs,
-            CommandTable commands,
+            CommandTable<Command> commands,
             OtherServers otherServers,
             NodeFacts facts,
             Endpoints endpoints,

@@ -4,12 +4,12 @@ import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.store.appendonly.AppendOnlyState;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.client.PubSub;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.command.CommandTable;
 import dev.vedette.store.command.LatencyHistogram;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
@@ -48,7 +48,7 @@ final class InfoReport {
     private final MemoryUse memoryUse;
     private final ServerStats stats;
     private final CommandLogs commandLogs;
-    private final CommandTable commands;
+    private final CommandTable<Command> commands;
     private final OtherServers otherServers;
     private final NodeFacts facts;
     private final Roles roles;
@@ -65,7 +65,7 @@ final class InfoReport {
             MemoryUse memoryUse,
             ServerStats stats,
             CommandLogs commandLogs,
-            CommandTable commands,
+            CommandTable<Command> commands,
             OtherServers otherServers,
             NodeFacts facts,
             Roles roles,
@@ -581,7 +581,7 @@ final class InfoReport {
     // ------------------------------------------------------------------ commands and errors
 
     private void commandStats() {
-        for (Command command : commands.allRunnable()) {
+        for (Command command : commands.declared()) {
             Command.Stats stats = command.stats;
             if (stats.calls != 0 || stats.failed != 0 || stats.rejected != 0) {
                 out.append("cmdstat_").append(safe(command.fullName()));
@@ -609,7 +609,7 @@ final class InfoReport {
             return;
         }
         List<Double> percentiles = instance.config.latencyPercentiles();
-        for (Command command : commands.allRunnable()) {
+        for (Command command : commands.declared()) {
             LatencyHistogram histogram = command.stats.latency;
             if (histogram != null) {
                 out.append("latency_percentiles_usec_").append(safe(command.fullName()));

@@ -42,7 +42,8 @@ class UserLinesTest {
         String changed = server.store.users.describeForRewrite().getFirst();
         assertTrue(changed.startsWith("app on "), changed);
         MemoryServer again = including("user " + changed);
-        assertEquals(server.store.users.describe(), again.store.users.describe());
+        assertEquals(
+                server.store.users.acl().describe(), again.store.users.acl().describe());
         assertEquals(List.of(changed), again.store.users.describeForRewrite());
     }
 

@@ -1,6 +1,7 @@
 package dev.vedette.store.family.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.CommandSyntax;
 import dev.vedette.commands.CommandSyntax.Argument;
@@ -22,6 +23,7 @@ class CommandSyntaxTest {
     void theLeastNumberOfArgumentsIsTheArity() {
         Set<String> wrong = new TreeSet<>();
         for (Command command : new MemoryServer().store.commands.declared()) {
+            assertTrue(CommandSyntax.isDeclared(command.fullName()), command.fullName());
             int words = command.parent() == null ? 1 : 2;
             int least = words + least(CommandSyntax.of(command.fullName()).arguments);
             if (command.handler() != null && least != Math.abs(command.arity())) {

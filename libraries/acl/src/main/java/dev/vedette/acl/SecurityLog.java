@@ -1,4 +1,4 @@
-package dev.vedette.store.family.acl;
+package dev.vedette.acl;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
-package dev.vedette.store.family.acl;
+package dev.vedette.acl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.store.family.acl.SecurityLog.Violation;
+import dev.vedette.acl.SecurityLog.Violation;
 import org.junit.jupiter.api.Test;
 
 /** The same offence within a minute is counted, if it is among the latest. */

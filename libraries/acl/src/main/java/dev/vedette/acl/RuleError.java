@@ -1,4 +1,4 @@
-package dev.vedette.store.family.acl;
+package dev.vedette.acl;
 
 /** The errors for invalid ACL rules. The texts match Redis's. */
 enum RuleError {

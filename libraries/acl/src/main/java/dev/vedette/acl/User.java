@@ -1,18 +1,16 @@
-package dev.vedette.store.family.acl;
+package dev.vedette.acl;
 
-import dev.vedette.acl.AclRule;
-import dev.vedette.acl.PasswordHash;
 import dev.vedette.commands.Args;
-import dev.vedette.store.command.Command;
-import dev.vedette.store.session.Account;
-import dev.vedette.store.session.ByteKey;
+import dev.vedette.commands.CommandSpec;
+import dev.vedette.commands.CommandTable;
 import dev.vedette.syntax.Quoting;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A command is allowed only if a single selector allows all of it; the permissions of different selectors are not
  * combined. All strings are Latin-1, one byte per char.
  */
-final class User implements Account {
+public final class User {
 
     /**
      * The sanitize-payload flag. It is stored and reported but has no effect, because every RESTORE payload is
@@ -35,8 +33,8 @@ final class User implements Account {
     }
 
     private final String name;
-    private final CommandCatalog catalog;
-    private final BooleanSupplier allChannelsByDefault;
+    private final CommandTable<?> table;
+    private final AclHost host;
     private boolean enabled;
     private boolean nopass;
     private Sanitizing sanitizing = Sanitizing.UNSET;
@@ -50,20 +48,16 @@ final class User implements Account {
 
     private boolean unrestricted;
 
-    /**
-     * Creates a disabled user without permissions.
-     *
-     * @param allChannelsByDefault whether a new selector allows all channels (acl-pubsub-default)
-     */
-    User(String name, CommandCatalog catalog, BooleanSupplier allChannelsByDefault) {
+    /** Creates a disabled user without permissions. */
+    User(String name, CommandTable<?> table, AclHost host) {
         this.name = name;
-        this.catalog = catalog;
-        this.allChannelsByDefault = allChannelsByDefault;
+        this.table = table;
+        this.host = host;
         selectors.add(newSelector());
     }
 
     private Selector newSelector() {
-        return new Selector(catalog, allChannelsByDefault.getAsBoolean());
+        return new Selector(table, host.setting("acl-pubsub-default").equals("allchannels"));
     }
 
     /** Copies everything except the name from another user. */
@@ -81,12 +75,11 @@ final class User implements Account {
 
     /** Returns a copy, so that rules can be validated before they take effect. */
     User draft() {
-        User draft = new User(name, catalog, allChannelsByDefault);
+        User draft = new User(name, table, host);
         draft.copyFrom(this);
         return draft;
     }
 
-    @Override
     public String name() {
         return name;
     }
@@ -95,13 +88,13 @@ final class User implements Account {
         return enabled;
     }
 
-    @Override
+    /** Returns true unless the user is enabled and has no password. */
     public boolean requiresLogin() {
         return !isOpen() || !isEnabled();
     }
 
     /** Returns true if any password is accepted (nopass). */
-    boolean isOpen() {
+    public boolean isOpen() {
         return nopass;
     }
 
@@ -130,39 +123,39 @@ final class User implements Account {
     }
 
     /** Returns true if some selector allows everything, so that checks can be skipped. */
-    boolean isUnrestricted() {
+    public boolean isUnrestricted() {
         return unrestricted;
     }
 
     /** Returns the most specific reason why the command is denied, or null if it is allowed. */
-    @Nullable
-    Denial check(Command command, Args args) {
-        Denial furthest = Denial.COMMAND;
+    public @Nullable Denial check(CommandSpec<?> command, Args args) {
+        Selector.Failure furthest = null;
         for (Selector selector : selectors) {
-            Denial denial = selector.check(command, args);
-            if (denial == null) {
+            Selector.Failure failure = selector.check(command, args);
+            if (failure == null) {
                 return null;
             }
-            furthest = denial.isMoreSpecificThan(furthest) ? denial : furthest;
+            furthest = furthest == null || failure.isMoreSpecificThan(furthest) ? failure : furthest;
         }
-        return furthest;
+        int argument = Objects.requireNonNull(furthest).argument();
+        return new Denial(furthest.reason(), argument, argument == 0 ? command.fullName() : args.latin(argument), name);
     }
 
     /** Returns true if a selector that allows the command also allows reading all keys. */
-    boolean readsAllKeys(Command command, Args args) {
+    public boolean readsAllKeys(CommandSpec<?> command, Args args) {
         return selectors.stream()
                 .anyMatch(selector -> selector.readsAllKeys() && selector.check(command, args) == null);
     }
 
-    boolean allowsAllChannels() {
-        return selectors.stream().anyMatch(Selector::allowsAllChannels);
+    /** Returns true if each of the client's subscriptions is allowed by some selector. */
+    boolean allowsSubscriptions(AclClient client) {
+        return allowsChannels(client.channels(), false) && allowsChannels(client.patterns(), true);
     }
 
-    /** Returns the channel patterns of all selectors. */
-    Set<ByteKey> channels() {
-        Set<ByteKey> all = new LinkedHashSet<>();
-        selectors.forEach(selector -> all.addAll(selector.channels()));
-        return all;
+    private boolean allowsChannels(Collection<String> channels, boolean arePatterns) {
+        return channels.stream()
+                .allMatch(channel ->
+                        selectors.stream().anyMatch(selector -> selector.allowsChannel(channel, arePatterns)));
     }
 
     // ------------------------------------------------------------------ rules

@@ -1,11 +1,10 @@
-package dev.vedette.store.family.acl;
+package dev.vedette.acl;
 
-import dev.vedette.acl.AclRule;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
-import dev.vedette.store.command.Command;
-import dev.vedette.store.command.KeyPositions;
-import dev.vedette.store.session.ByteKey;
+import dev.vedette.commands.CommandSpec;
+import dev.vedette.commands.CommandTable;
+import dev.vedette.commands.KeyPositions;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
 import java.util.ArrayList;
@@ -24,19 +23,18 @@ final class Selector {
 
     private static final int READ = 1;
     private static final int WRITE = 2;
-    private static final ByteKey ANY = new ByteKey(new byte[] {'*'});
 
     private final CommandSet commands;
     private boolean allKeys;
     private boolean allChannels;
     /** Maps each key pattern to its permissions, a bit mask of {@link #READ} and {@link #WRITE}. */
-    private final Map<ByteKey, Integer> keys = new LinkedHashMap<>();
+    private final Map<String, Integer> keys = new LinkedHashMap<>();
 
-    private final Set<ByteKey> channels = new LinkedHashSet<>();
+    private final Set<String> channels = new LinkedHashSet<>();
 
     /** Creates a selector that allows nothing, except all channels if {@code allChannels} is set. */
-    Selector(CommandCatalog catalog, boolean allChannels) {
-        this(new CommandSet(catalog));
+    Selector(CommandTable<?> table, boolean allChannels) {
+        this(new CommandSet(table));
         this.allChannels = allChannels;
     }
 
@@ -67,9 +65,7 @@ final class Selector {
         if (rule instanceof AclRule.Channels channelRule) {
             return addChannels(channelRule);
         }
-        return rule instanceof AclRule.Commands(String about, boolean allow)
-                ? commands.apply((allow ? "+" : "-") + about)
-                : RuleError.SYNTAX;
+        return rule instanceof AclRule.Commands commandRule ? commands.apply(commandRule) : RuleError.SYNTAX;
     }
 
     private @Nullable RuleError applyFlag(AclRule.Flag flag) {
@@ -78,8 +74,8 @@ final class Selector {
             case RESETKEYS -> resetKeys(false);
             case ALLCHANNELS -> resetChannels(true);
             case RESETCHANNELS -> resetChannels(false);
-            case ALLCOMMANDS -> commands.addAll();
-            case NOCOMMANDS -> commands.removeAll();
+            case ALLCOMMANDS -> commands.reset(true);
+            case NOCOMMANDS -> commands.reset(false);
             default -> {
                 return RuleError.SYNTAX; // User-level flags are not valid in a selector.
             }
@@ -87,7 +83,7 @@ final class Selector {
         return null;
     }
 
-    void resetChannels(boolean all) {
+    private void resetChannels(boolean all) {
         allChannels = all;
         channels.clear();
     }
@@ -105,7 +101,7 @@ final class Selector {
             return RuleError.SYNTAX;
         }
         int kind = (rule.read() ? READ : 0) | (rule.write() ? WRITE : 0);
-        keys.merge(new ByteKey(ByteText.bytes(rule.pattern())), kind, (a, b) -> a | b);
+        keys.merge(rule.pattern(), kind, (a, b) -> a | b);
         return null;
     }
 
@@ -116,7 +112,7 @@ final class Selector {
         if (!rule.isWellFormed()) {
             return RuleError.SYNTAX;
         }
-        channels.add(new ByteKey(ByteText.bytes(rule.pattern())));
+        channels.add(rule.pattern());
         return null;
     }
 
@@ -127,22 +123,32 @@ final class Selector {
         return allKeys && allChannels && commands.isEverything();
     }
 
-    /** Returns the reason why the command is denied, or null if it is allowed. */
-    @Nullable
-    Denial check(Command command, Args args) {
-        if (!command.has(CommandFlag.NO_AUTH) && !commands.allows(command, args)) {
-            return Denial.COMMAND;
+    /** A failed check. {@code argument} is the index of the denied argument, or 0 for the command itself. */
+    record Failure(Denial.Reason reason, int argument) {
+
+        /** Returns true if this failure's selector passed more checks before it failed. */
+        boolean isMoreSpecificThan(Failure other) {
+            int order = reason.compareTo(other.reason);
+            return order > 0 || order == 0 && argument > other.argument;
         }
-        Denial denial = allKeys || !KeyPositions.has(command) ? null : checkKeys(command, args);
-        return denial != null || allChannels ? denial : checkChannels(command, args);
     }
 
-    private @Nullable Denial checkKeys(Command command, Args args) {
+    /** Returns the reason why the command is denied, or null if it is allowed. */
+    @Nullable
+    Failure check(CommandSpec<?> command, Args args) {
+        if (!command.has(CommandFlag.NO_AUTH) && !commands.allows(command, args)) {
+            return new Failure(Denial.Reason.COMMAND, 0);
+        }
+        Failure failure = allKeys || !KeyPositions.has(command) ? null : checkKeys(command, args);
+        return failure != null || allChannels ? failure : checkChannels(command, args);
+    }
+
+    private @Nullable Failure checkKeys(CommandSpec<?> command, Args args) {
         List<KeyPositions.Key> found = KeyPositions.of(command, args);
         if (found != null) {
             for (KeyPositions.Key key : found) {
                 if (!allowsKey(args, key.arg(), kind(key.flags()))) {
-                    return new Denial(Denial.Reason.KEY, key.arg());
+                    return new Failure(Denial.Reason.KEY, key.arg());
                 }
             }
         }
@@ -156,10 +162,14 @@ final class Selector {
     }
 
     private boolean allowsKey(Args args, int arg, int kind) {
-        for (Map.Entry<ByteKey, Integer> pattern : keys.entrySet()) {
+        for (Map.Entry<String, Integer> pattern : keys.entrySet()) {
             if ((pattern.getValue() & kind) == kind
                     && Glob.matches(
-                            pattern.getKey().bytes(), args.array(arg), args.offset(arg), args.length(arg), false)) {
+                            ByteText.bytes(pattern.getKey()),
+                            args.array(arg),
+                            args.offset(arg),
+                            args.length(arg),
+                            false)) {
                 return true;
             }
         }
@@ -168,39 +178,29 @@ final class Selector {
 
     /** Returns true if all keys may be read. */
     boolean readsAllKeys() {
-        return allKeys || (keys.getOrDefault(ANY, 0) & READ) != 0;
+        return allKeys || (keys.getOrDefault("*", 0) & READ) != 0;
     }
 
-    private @Nullable Denial checkChannels(Command command, Args args) {
-        Command.Channels which = command.channels();
-        if (which == Command.Channels.NONE) {
+    private @Nullable Failure checkChannels(CommandSpec<?> command, Args args) {
+        CommandSpec.Channels which = command.channels();
+        if (which == CommandSpec.Channels.NONE) {
             return null;
         }
-        int end = which == Command.Channels.FIRST ? Math.min(2, args.count()) : args.count();
+        int end = which == CommandSpec.Channels.FIRST ? Math.min(2, args.count()) : args.count();
         for (int arg = 1; arg < end; arg++) {
-            if (!matches(channels, args.bytes(arg), which == Command.Channels.ALL_PATTERNS)) {
-                return new Denial(Denial.Reason.CHANNEL, arg);
+            if (!allowsChannel(args.latin(arg), which == CommandSpec.Channels.ALL_PATTERNS)) {
+                return new Failure(Denial.Reason.CHANNEL, arg);
             }
         }
         return null;
     }
 
-    /**
-     * Returns true if a channel matches an allowed pattern. A PSUBSCRIBE pattern must equal an allowed pattern exactly.
-     */
-    static boolean matches(Set<ByteKey> allowed, byte[] channel, boolean isPattern) {
-        if (isPattern) {
-            return allowed.contains(new ByteKey(channel));
-        }
-        return allowed.stream().anyMatch(pattern -> Glob.matches(pattern.bytes(), channel, false));
-    }
-
-    boolean allowsAllChannels() {
-        return allChannels;
-    }
-
-    Set<ByteKey> channels() {
-        return channels;
+    /** Returns true if a channel matches an allowed pattern. A PSUBSCRIBE pattern must equal an allowed pattern exactly. */
+    boolean allowsChannel(String channel, boolean isPattern) {
+        return allChannels
+                || (isPattern
+                        ? channels.contains(channel)
+                        : channels.stream().anyMatch(pattern -> Glob.matches(pattern, channel, false)));
     }
 
     // ------------------------------------------------------------------ description
@@ -216,7 +216,7 @@ final class Selector {
             return "~*";
         }
         List<String> patterns = new ArrayList<>();
-        keys.forEach((pattern, kind) -> patterns.add(sign(kind) + text(pattern)));
+        keys.forEach((pattern, kind) -> patterns.add(sign(kind) + pattern));
         return String.join(" ", patterns);
     }
 
@@ -234,7 +234,7 @@ final class Selector {
             return "&*";
         }
         List<String> patterns = new ArrayList<>();
-        channels.forEach(pattern -> patterns.add("&" + text(pattern)));
+        channels.forEach(pattern -> patterns.add("&" + pattern));
         return String.join(" ", patterns);
     }
 
@@ -247,9 +247,5 @@ final class Selector {
         rules.add(describeCommands());
         rules.removeIf(String::isEmpty);
         return String.join(" ", rules);
-    }
-
-    private static String text(ByteKey pattern) {
-        return ByteText.of(pattern.bytes());
     }
 }

@@ -1,7 +1,5 @@
-package dev.vedette.store.command;
+package dev.vedette.commands;
 
-import dev.vedette.commands.Args;
-import dev.vedette.commands.KeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,17 +25,17 @@ public final class KeyPositions {
     private KeyPositions() {}
 
     /** Returns whether the command can have key arguments. */
-    public static boolean has(Command command) {
+    public static boolean has(CommandSpec<?> command) {
         return command.keyFinder() != null || command.keySpecs().stream().anyMatch(KeyPositions::isReal);
     }
 
     /** Returns the key arguments, where the command name has index 0, or null if the arguments are invalid. */
-    public static @Nullable List<Key> of(Command command, Args args) {
+    public static @Nullable List<Key> of(CommandSpec<?> command, Args args) {
         List<Key> keys = bySpecs(command, args);
         if (keys != null) {
             return keys;
         }
-        Command.KeyFinder finder = command.keyFinder();
+        CommandSpec.KeyFinder finder = command.keyFinder();
         if (finder == null) {
             return null;
         }
@@ -57,14 +55,14 @@ public final class KeyPositions {
     }
 
     /** Returns the key's access flags, resolving those that depend on the arguments. */
-    private static List<String> flags(Command command, KeySpec spec, Args args) {
+    private static List<String> flags(CommandSpec<?> command, KeySpec spec, Args args) {
         if (spec.flags().contains(VARIABLE) && command.keyFlags() != null) {
             return command.keyFlags().apply(args);
         }
         return spec.flags();
     }
 
-    private static @Nullable List<Key> bySpecs(Command command, Args args) {
+    private static @Nullable List<Key> bySpecs(CommandSpec<?> command, Args args) {
         List<Key> keys = new ArrayList<>();
         for (KeySpec spec : command.keySpecs()) {
             if (isReal(spec)) {
@@ -80,7 +78,7 @@ public final class KeyPositions {
      * Adds the keys that a specification describes. Returns false if it cannot locate them or the arguments are
      * invalid.
      */
-    private static boolean find(Command command, KeySpec spec, Args args, List<Key> keys) {
+    private static boolean find(CommandSpec<?> command, KeySpec spec, Args args, List<Key> keys) {
         int begin = spec.begin();
         if (begin == 0) {
             if (spec.keyword().isEmpty()) {

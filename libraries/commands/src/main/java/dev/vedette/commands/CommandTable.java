@@ -1,8 +1,9 @@
-package dev.vedette.store.command;
+package dev.vedette.commands;
 
-import dev.vedette.commands.Args;
+import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,24 +11,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's commands by name, each with that node's statistics.
+ * One server's commands by name. The table holds its own copies of the declarations.
  *
  * <p>Lookups do not allocate: they use an open-addressing table keyed by the lower-cased bytes of the name.
  */
-public final class CommandTable {
+public final class CommandTable<C extends CommandSpec<C>> {
 
     private static final int NAME_BYTES_MAX = 32;
 
-    private final Map<String, Command> byName = new LinkedHashMap<>();
-    private final List<Command> declared = new ArrayList<>();
-    private @Nullable Command[] slots = new @Nullable Command[1];
+    private final Map<String, C> byName = new LinkedHashMap<>();
+    private final List<C> declared = new ArrayList<>();
+    private final Map<String, C> byDeclaredName = new HashMap<>();
+    private @Nullable CommandSpec<?>[] slots = new CommandSpec<?>[1];
     private byte[][] names = new byte[1][];
 
     /** Adds command families. Throws {@link IllegalStateException} if a name is declared twice. */
-    public void add(List<List<Command>> families) {
-        for (List<Command> family : families) {
-            for (Command command : family) {
-                Command own = command.fresh();
+    public void add(List<List<C>> families) {
+        for (List<C> family : families) {
+            for (C command : family) {
+                C own = command.convert(CommandSpec::blankCopy);
                 if (byName.put(command.name(), own) != null) {
                     throw new IllegalStateException("command declared twice: " + command.name());
                 }
@@ -35,14 +37,15 @@ public final class CommandTable {
             }
         }
         int size = Integer.highestOneBit(Math.max(16, byName.size() * 4));
-        slots = new @Nullable Command[size];
+        slots = new CommandSpec<?>[size];
         names = new byte[size][];
         byName.forEach(this::fill);
     }
 
-    private void number(Command command) {
+    private void number(C command) {
         command.setNumber(declared.size());
         declared.add(command);
+        byDeclaredName.put(command.fullName(), command);
         command.subcommands().values().forEach(this::number);
     }
 
@@ -50,11 +53,23 @@ public final class CommandTable {
      * Returns all commands and subcommands in index order, under their original names, including those disabled by
      * rename-command.
      */
-    public List<Command> declared() {
+    public List<C> declared() {
         return declared;
     }
 
-    private void fill(String name, Command command) {
+    /** Finds a command or {@code container|subcommand} by its lower-case name before rename-command, or returns null. */
+    public @Nullable C declared(String fullName) {
+        return byDeclaredName.get(fullName);
+    }
+
+    /** Returns the declared commands and subcommands in a category. */
+    public List<C> inCategory(AclCategory category) {
+        return declared.stream()
+                .filter(command -> command.categories().contains(category))
+                .toList();
+    }
+
+    private void fill(String name, C command) {
         byte[] bytes = name.getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         int slot = hash(bytes, 0, bytes.length) & slots.length - 1;
         while (slots[slot] != null) {
@@ -71,9 +86,11 @@ public final class CommandTable {
      * @return an error message, or null on success
      */
     public @Nullable String rename(String name, String newName) {
-        Command command = byName.remove(name.toLowerCase(Locale.ROOT));
+        C command = byName.remove(name.toLowerCase(Locale.ROOT));
         if (command == null) {
-            return ForeignCommands.has(name) ? null : "No such command in rename-command";
+            return declared(ByteText.lower(name)) == null && ForeignCommands.has(ByteText.lower(name))
+                    ? null
+                    : "No such command in rename-command";
         }
         if (!newName.isEmpty() && byName.putIfAbsent(newName.toLowerCase(Locale.ROOT), command) != null) {
             return "Target command name already exists";
@@ -96,7 +113,8 @@ public final class CommandTable {
     }
 
     /** Returns the top-level command that the arguments name, or null. */
-    public @Nullable Command find(Args args) {
+    @SuppressWarnings("unchecked") // The slots hold only values of byName.
+    public @Nullable C find(Args args) {
         byte[] array = args.array(0);
         int offset = args.offset(0);
         int length = args.length(0);
@@ -105,7 +123,7 @@ public final class CommandTable {
         }
         int slot = hash(array, offset, length) & slots.length - 1;
         while (true) {
-            Command command = slots[slot];
+            C command = (C) slots[slot];
             if (command == null) {
                 return null;
             }
@@ -117,8 +135,8 @@ public final class CommandTable {
     }
 
     /** Returns the command that the arguments name, resolving subcommands, or null if it is unknown. */
-    public @Nullable Command resolve(Args args) {
-        Command command = find(args);
+    public @Nullable C resolve(Args args) {
+        C command = find(args);
         if (command != null && !command.subcommands().isEmpty() && args.count() > 1) {
             return command.subcommand(args.text(1));
         }
@@ -142,30 +160,18 @@ public final class CommandTable {
     }
 
     /** Returns the command with the name, ignoring case, or null. A subcommand is named {@code container|sub}. */
-    public @Nullable Command get(String anyCase) {
+    public @Nullable C get(String anyCase) {
         String name = anyCase.toLowerCase(Locale.ROOT);
         int bar = name.indexOf('|');
         if (bar < 0) {
             return byName.get(name);
         }
-        Command container = byName.get(name.substring(0, bar));
+        C container = byName.get(name.substring(0, bar));
         return container == null ? null : container.subcommand(name.substring(bar + 1));
     }
 
     /** Returns all top-level commands. */
-    public Collection<Command> all() {
+    public Collection<C> all() {
         return byName.values();
-    }
-
-    /** Returns all executable commands, including subcommands. */
-    public List<Command> allRunnable() {
-        List<Command> all = new ArrayList<>();
-        for (Command command : byName.values()) {
-            if (command.subcommands().isEmpty() || command.handler() != null) {
-                all.add(command);
-            }
-            all.addAll(command.subcommands().values());
-        }
-        return all;
     }
 }

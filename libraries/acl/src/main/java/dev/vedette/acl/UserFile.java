@@ -1,15 +1,10 @@
-package dev.vedette.store.family.acl;
+package dev.vedette.acl;
 
-import dev.vedette.acl.AclRule;
 import dev.vedette.file.ConfigurationFile;
-import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.session.Session;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,48 +15,36 @@ final class UserFile {
 
     private UserFile() {}
 
-    /** Returns true if aclfile is set. */
-    static boolean isConfigured(ServerConfig config) {
-        return !config.getString("aclfile").isEmpty();
-    }
-
-    /** Loads the file at startup. Returns an error message, or null on success. */
-    static @Nullable String load(ServerConfig config, Users users) {
-        return load(config, users, null, null);
-    }
-
     /**
      * Loads the file and replaces all users. On any error, no user changes.
      *
-     * @param caller the client that ran ACL LOAD; if its user is replaced, it is closed after the reply
+     * @param caller the client that ran ACL LOAD, or null at startup
      * @return an error message, or null on success
      */
-    static @Nullable String load(
-            ServerConfig config, Users users, @Nullable Dispatcher dispatcher, @Nullable Session caller) {
-        Path path = config.getPath("aclfile");
+    static @Nullable String load(Acl acl, @Nullable AclClient caller) {
+        String file = acl.host.setting("aclfile");
         List<ConfigLines.Line> lines;
         try {
-            lines = ConfigLines.read(path);
+            lines = ConfigLines.read(acl.host.resolve(file));
         } catch (IOException e) {
-            return "Error loading ACLs, opening file '" + config.getString("aclfile") + "': "
-                    + ConfigurationFile.reason(e);
+            return "Error loading ACLs, opening file '" + file + "': " + ConfigurationFile.reason(e);
         }
         Map<String, User> read = new TreeMap<>();
         StringBuilder errors = new StringBuilder();
         for (ConfigLines.Line line : lines) {
             if (!line.text().isEmpty()) {
-                readLine(users, config.getString("aclfile"), line.number(), line.text(), read, errors);
+                readLine(acl, file, line.number(), line.text(), read, errors);
             }
         }
         if (!errors.isEmpty()) {
             return errors + "WARNING: ACL errors detected, no change to the previously active ACL rules was performed";
         }
-        users.replaceAll(read, dispatcher, caller);
+        acl.replaceAll(read, caller);
         return null;
     }
 
     private static void readLine(
-            Users users, String file, int number, String text, Map<String, User> read, StringBuilder errors) {
+            Acl acl, String file, int number, String text, Map<String, User> read, StringBuilder errors) {
         String location = file + ":" + number;
         List<String> words = List.of(text.split(" ", -1));
         if (!words.getFirst().equals("user") || words.size() < 2) {
@@ -73,7 +56,7 @@ final class UserFile {
             errors.append("'" + location + ": username '" + name + "' contains invalid characters. ");
             return;
         }
-        User user = users.newUser(name);
+        User user = acl.newUser(name);
         if (read.putIfAbsent(name, user) != null) {
             errors.append("WARNING: Duplicate user '" + name + "' found on line " + number + ". ");
             return;
@@ -105,9 +88,10 @@ final class UserFile {
     }
 
     /** Writes all users. */
-    static void save(ServerConfig config, Users users) throws IOException {
+    static void save(Acl acl) throws IOException {
         StringBuilder lines = new StringBuilder();
-        users.describe().forEach(line -> lines.append("user ").append(line).append('\n'));
-        new ConfigurationFile(config.getPath("aclfile")).write(lines.toString().getBytes(StandardCharsets.ISO_8859_1));
+        acl.describe().forEach(line -> lines.append("user ").append(line).append('\n'));
+        new ConfigurationFile(acl.host.resolve(acl.host.setting("aclfile")))
+                .write(lines.toString().getBytes(StandardCharsets.ISO_8859_1));
     }
 }

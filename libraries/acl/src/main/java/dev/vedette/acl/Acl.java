@@ -1,0 +1,218 @@
+package dev.vedette.acl;
+
+import dev.vedette.commands.CommandTable;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One server's ACL users: loads and changes them, authenticates clients and records denials.
+ *
+ * <p>Every new client starts as the {@code default} user, which always exists and is always the same object. Names and
+ * rules are byte strings.
+ */
+public final class Acl {
+
+    public static final String DEFAULT = "default";
+
+    final CommandTable<?> commands;
+    final AclHost host;
+    final System.Logger logger;
+    final SecurityLog log = new SecurityLog();
+
+    private final Map<String, User> users = new TreeMap<>();
+    private final User defaultUser;
+    private UserLines lines = new UserLines();
+
+    /** Creates the default user, with all permissions and no password. */
+    public Acl(CommandTable<?> commands, AclHost host, System.Logger logger) {
+        this.commands = commands;
+        this.host = host;
+        this.logger = logger;
+        this.defaultUser = newDefaultUser(commands, host);
+        users.put(DEFAULT, defaultUser);
+    }
+
+    private static User newDefaultUser(CommandTable<?> commands, AclHost host) {
+        User user = new User(DEFAULT, commands, host);
+        for (String rule : List.of("+@all", "~*", "&*", "on", "nopass")) {
+            user.apply(rule);
+        }
+        return user;
+    }
+
+    /** Creates a user without registering it. */
+    User newUser(String name) {
+        return new User(name, commands, host);
+    }
+
+    // ------------------------------------------------------------------ configuration
+
+    /**
+     * Applies requirepass, then loads the users from {@code user} directives or the ACL file. Call this after all
+     * commands are declared.
+     *
+     * @param passwordIncluded whether requirepass comes from an included file
+     */
+    public void load(List<UserLine> declared, boolean passwordIncluded) throws AclException {
+        applyRequirepass();
+        lines = UserLines.load(this, declared, passwordIncluded);
+        String errors = hasFile() ? UserFile.load(this, null) : null;
+        if (errors != null) {
+            throw new AclException("Aborting Redis startup because of ACL errors: " + errors);
+        }
+    }
+
+    /** Replaces the default user's passwords with the current value of requirepass. */
+    public void applyRequirepass() {
+        String password = host.setting("requirepass");
+        defaultUser.apply("resetpass");
+        defaultUser.apply(password.isEmpty() ? "nopass" : ">" + password);
+    }
+
+    boolean hasFile() {
+        return !host.setting("aclfile").isEmpty();
+    }
+
+    /** Registers a user without permissions for a {@code user} directive. The default user is reset in place. */
+    User declare(String name) {
+        if (name.equals(DEFAULT)) {
+            defaultUser.apply("reset");
+            return defaultUser;
+        }
+        User user = newUser(name);
+        users.put(name, user);
+        return user;
+    }
+
+    /** Returns each user's name and rules in the syntax of a {@code user} directive, without the keyword. */
+    public List<String> describe() {
+        return users.values().stream()
+                .map(user -> user.name() + " " + user.describe())
+                .toList();
+    }
+
+    /** Like {@link #describe}, for the users that belong in the configuration file: none if an ACL file is used. */
+    public List<String> describeForRewrite() {
+        return hasFile() ? List.of() : lines.describe(users);
+    }
+
+    // ------------------------------------------------------------------ authentication and denials
+
+    public User defaultUser() {
+        return defaultUser;
+    }
+
+    /** Returns the named user, or null. */
+    public @Nullable User find(String name) {
+        return users.get(name);
+    }
+
+    /** Returns all user names, sorted. */
+    List<String> names() {
+        return List.copyOf(users.keySet());
+    }
+
+    /**
+     * Authenticates the client. On failure, records the attempt in the ACL LOG and returns false.
+     *
+     * @param command the name of the command that carried the password, as the client spelled it
+     */
+    public boolean login(AclClient client, String command, String name, byte[] password) {
+        User user = find(name);
+        if (user == null || !user.acceptsPassword(password)) {
+            record(client, new SecurityLog.Violation(Denial.Reason.AUTH, contextOf(client), command, name));
+            return false;
+        }
+        client.setUser(user, true);
+        return true;
+    }
+
+    /** Records a denied command in the ACL LOG, and returns the error reply with its code. */
+    public String deny(AclClient client, Denial denial, Denial.Origin origin) {
+        String context = origin == Denial.Origin.SCRIPT ? "lua" : contextOf(client);
+        record(client, new SecurityLog.Violation(denial.reason(), context, denial.object(), denial.user()));
+        return denial.error(origin);
+    }
+
+    private static String contextOf(AclClient client) {
+        return client.inTransaction() ? "multi" : "toplevel";
+    }
+
+    private void record(AclClient client, SecurityLog.Violation violation) {
+        log.add(violation, host.nowMillis(), client.describe(), Long.parseLong(host.setting("acllog-max-len")));
+    }
+
+    // ------------------------------------------------------------------ user management
+
+    /**
+     * Creates or modifies a user. Applies all rules or none.
+     *
+     * @param words the rules; a parenthesized selector may span several elements
+     * @return an error message, or null on success
+     */
+    @Nullable
+    String change(AclClient caller, String name, List<String> words) {
+        List<String> rules = AclRule.join(words);
+        if (rules == null) {
+            return "Unmatched parenthesis in acl selector starting at '" + AclRule.unclosed(words) + "'.";
+        }
+        User user = find(name);
+        User draft = user == null ? newUser(name) : user.draft();
+        for (String rule : rules) {
+            RuleError error = draft.apply(rule);
+            if (error != null) {
+                return "Error in ACL SETUSER modifier '" + rule + "': " + error.text();
+            }
+        }
+        update(caller, draft);
+        return null;
+    }
+
+    /** Adds a user or replaces its rules, and disconnects its clients whose subscriptions are no longer allowed. */
+    private void update(@Nullable AclClient caller, User draft) {
+        User user = users.putIfAbsent(draft.name(), draft);
+        if (user == null) {
+            return;
+        }
+
+        user.copyFrom(draft);
+        if (caller != null) {
+            for (AclClient client : host.clients()) {
+                if (client.user() == user && !user.allowsSubscriptions(client)) {
+                    client.disconnect(caller);
+                }
+            }
+        }
+    }
+
+    /** Deletes a user other than the default user, and disconnects its clients. Returns false for an unknown user. */
+    boolean remove(@Nullable AclClient caller, String name) {
+        User user = users.remove(name);
+        if (user != null && caller != null) {
+            for (AclClient client : host.clients()) {
+                if (client.user() == user) {
+                    client.setUser(defaultUser, false);
+                    client.disconnect(caller);
+                }
+            }
+        }
+        return user != null;
+    }
+
+    /**
+     * Replaces all users with those from the ACL file.
+     *
+     * @param caller the client that ran ACL LOAD, or null at startup
+     */
+    void replaceAll(Map<String, User> read, @Nullable AclClient caller) {
+        read.putIfAbsent(DEFAULT, newDefaultUser(commands, host));
+        for (String name : names()) {
+            if (!name.equals(DEFAULT)) {
+                remove(caller, name);
+            }
+        }
+        read.values().forEach(user -> update(caller, user));
+    }
+}

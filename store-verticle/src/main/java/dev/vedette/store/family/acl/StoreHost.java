@@ -1,0 +1,115 @@
+package dev.vedette.store.family.acl;
+
+import dev.vedette.acl.AclClient;
+import dev.vedette.acl.AclHost;
+import dev.vedette.acl.User;
+import dev.vedette.store.client.ClientLine;
+import dev.vedette.store.client.ClientRegistry;
+import dev.vedette.store.client.PubSub;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.instance.Clock;
+import dev.vedette.store.session.Session;
+import dev.vedette.syntax.ByteText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The store's clients and settings, as the ACL engine sees them. */
+final class StoreHost implements AclHost {
+
+    private final ServerConfig config;
+    private final ClientRegistry clients;
+    private final Clock clock;
+
+    /** Set once at startup. The dispatcher is created later, because it depends on the ACL checks. */
+    @Nullable
+    Dispatcher dispatcher;
+
+    StoreHost(ServerConfig config, ClientRegistry clients, Clock clock) {
+        this.config = config;
+        this.clients = clients;
+        this.clock = clock;
+    }
+
+    AclClient client(Session session) {
+        return new Client(session, Objects.requireNonNull(dispatcher), clock);
+    }
+
+    @Override
+    public List<AclClient> clients() {
+        return clients.all().stream().map(this::client).toList();
+    }
+
+    @Override
+    public long nowMillis() {
+        return clock.nowMillis();
+    }
+
+    @Override
+    public String setting(String directive) {
+        return Objects.requireNonNull(config.show(directive), directive);
+    }
+
+    @Override
+    public Path resolve(String path) {
+        return config.resolve(path);
+    }
+
+    private record Client(Session session, Dispatcher dispatcher, Clock clock) implements AclClient {
+
+        @Override
+        public @Nullable User user() {
+            return session.account;
+        }
+
+        @Override
+        public void setUser(User user, boolean authenticated) {
+            session.account = user;
+            session.authenticated = authenticated;
+        }
+
+        @Override
+        public boolean isAuthenticated() {
+            return session.authenticated;
+        }
+
+        @Override
+        public boolean inTransaction() {
+            return session.inTransaction();
+        }
+
+        @Override
+        public List<String> channels() {
+            return subscribed(PubSub.Kind.CHANNEL, PubSub.Kind.SHARD);
+        }
+
+        @Override
+        public List<String> patterns() {
+            return subscribed(PubSub.Kind.PATTERN);
+        }
+
+        private List<String> subscribed(PubSub.Kind... kinds) {
+            return Stream.of(kinds)
+                    .flatMap(kind -> PubSub.of(session, kind).stream())
+                    .map(name -> ByteText.of(name.bytes()))
+                    .toList();
+        }
+
+        @Override
+        public String describe() {
+            return ClientLine.of(session, clock.nowMillis());
+        }
+
+        @Override
+        public void disconnect(AclClient caller) {
+            if (equals(caller)) {
+                dispatcher.closeAfterReply(session);
+            } else {
+                dispatcher.close(session);
+            }
+        }
+    }
+}
