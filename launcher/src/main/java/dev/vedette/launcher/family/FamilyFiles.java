@@ -99,8 +99,12 @@ final class FamilyFiles {
     }
 
     /** Returns the first of {@code count} consecutive free ports, so that members do not probe another deployment. */
-    private static int freeClusterPort(int count) {
-        for (int first = FIRST_CLUSTER_PORT; first <= LAST_CLUSTER_PORT; first += CLUSTER_PORT_STEP) {
+    private int freeClusterPort(int count) {
+        int ranges = (LAST_CLUSTER_PORT - FIRST_CLUSTER_PORT) / CLUSTER_PORT_STEP + 1;
+        for (int i = 0; i < ranges; i++) {
+            // Deployments that start at the same time see the same free ports, so each begins its search elsewhere.
+            int first = FIRST_CLUSTER_PORT
+                    + CLUSTER_PORT_STEP * Math.floorMod(plan.masterPort() - FamilyPlan.DEFAULT_MASTER_PORT + i, ranges);
             if (IntStream.range(first, first + count).noneMatch(FamilyPlan::isTaken)) {
                 return first;
             }

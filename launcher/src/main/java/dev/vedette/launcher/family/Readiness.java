@@ -1,5 +1,6 @@
 package dev.vedette.launcher.family;
 
+import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.launcher.node.LoopbackClient;
 import dev.vedette.wire.resp.Reply;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Checks the readiness of a plan's nodes. Every method sends new queries and blocks for the replies. */
@@ -39,8 +41,8 @@ final class Readiness {
         return plan.servers().stream()
                 .filter(node -> ask(node, "INFO replication")
                         .map(Reply::text)
-                        .filter(info ->
-                                info.contains("role:master") && occurrences(info, "state=online") == plan.replicas())
+                        .map(InfoFields::parse)
+                        .filter(info -> info.text("role").equals("master") && onlineReplicas(info) == plan.replicas())
                         .isPresent())
                 .findFirst();
     }
@@ -116,11 +118,10 @@ final class Readiness {
         }
     }
 
-    private static int occurrences(String text, String part) {
-        int found = 0;
-        for (int at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length())) {
-            found++;
-        }
-        return found;
+    private static long onlineReplicas(InfoFields info) {
+        return LongStream.range(0, info.number("connected_slaves", 0))
+                .filter(i ->
+                        "online".equals(InfoFields.parts(info.text("slave" + i)).get("state")))
+                .count();
     }
 }

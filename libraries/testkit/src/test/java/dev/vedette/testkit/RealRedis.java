@@ -30,10 +30,15 @@ public final class RealRedis implements AutoCloseable {
 
     /** Starts a server on the folder's {@code dump.rdb}, if there is one, and waits until it has loaded it. */
     public static RealRedis start(Path folder, String... options) throws IOException {
+        return startProgram("redis-server", folder, options);
+    }
+
+    /** Like {@link #start}, with another server program, such as a newer Redis or Valkey. */
+    public static RealRedis startProgram(String program, Path folder, String... options) throws IOException {
         int port = Ports.reserve();
         Path log = Files.writeString(folder.resolve("log"), "");
         RunningProgram process = Program.of(
-                        "redis-server",
+                        program,
                         "--port",
                         port,
                         "--bind",

@@ -42,7 +42,9 @@ class BacklogTest {
     private static long check(ByteBuf slice, long position) {
         int length = slice.readableBytes();
         for (int i = 0; i < length; i++) {
-            assertEquals(at(position + i), slice.getByte(i), "byte at " + (position + i));
+            if (at(position + i) != slice.getByte(i)) { // Builds the message only on failure; this runs for every byte.
+                assertEquals(at(position + i), slice.getByte(i), "byte at " + (position + i));
+            }
         }
         slice.release();
         return position + length;

@@ -112,7 +112,13 @@ class ConsoleContractIT {
         HazelcastInstance watcher = Hazelcast.newHazelcastInstance(new XmlConfigBuilder(config.toString()).build());
         try (RunningProgram console = console("--cluster-config", config.toString());
                 RunningProgram server = RunningProgram.server(
-                        home, "--port", Integer.toString(serverPort), "--cluster-config", config.toString())) {
+                        home,
+                        "--port",
+                        Integer.toString(serverPort),
+                        "--warm-up",
+                        "no",
+                        "--cluster-config",
+                        config.toString())) {
             console.awaitOutput("Console is at");
             server.awaitPong(serverPort);
             awaitMembers(watcher, 3);

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** All that a server holds, as a client can read it: what is equal here is equal to every client. */
 final class Contents {
@@ -31,9 +32,7 @@ final class Contents {
         SortedMap<String, String> found = new TreeMap<>();
         for (String database : client.info("keyspace").keySet()) {
             client.text("SELECT", database.substring(2));
-            for (Reply.Bulk key : keys(client)) {
-                found.put(database + " " + printed(key, false), describe(client, key.bytes()));
-            }
+            describe(client, database, found);
         }
         client.text("SELECT", "0");
         return found;
@@ -72,34 +71,54 @@ final class Contents {
         return keys;
     }
 
-    private static String describe(TestClient client, byte[] key) throws IOException {
-        client.send(bytes("TYPE"), key);
-        client.send(bytes("PEXPIRETIME"), key);
-        String type = String.valueOf(client.read().text());
-        String ends = String.valueOf(client.read().text());
-        return type + " until " + ends + ": " + value(client, type, key);
+    /** Adds the keys of the selected database. Reads are pipelined, because there can be many thousands of keys. */
+    private static void describe(TestClient client, String database, SortedMap<String, String> found)
+            throws IOException {
+        List<Reply.Bulk> keys = keys(client);
+        List<Reply> types = forEach(client, keys, "TYPE");
+        List<Reply> expiries = forEach(client, keys, "PEXPIRETIME");
+        List<Reply> values = client.pipeline(IntStream.range(0, keys.size())
+                .mapToObj(i ->
+                        read(String.valueOf(types.get(i).text()), keys.get(i).bytes()))
+                .toList());
+        for (int i = 0; i < keys.size(); i++) {
+            String type = String.valueOf(types.get(i).text());
+            String value = switch (type) {
+                case "hash" -> fields(values.get(i));
+                case "stream" ->
+                    printed(values.get(i), false) + groups(client, keys.get(i).bytes());
+                default -> printed(values.get(i), type.equals("set"));
+            };
+            found.put(
+                    database + " " + printed(keys.get(i), false),
+                    type + " until " + expiries.get(i).text() + ": " + value);
+        }
     }
 
-    private static String value(TestClient client, String type, byte[] key) throws IOException {
+    private static List<Reply> forEach(TestClient client, List<Reply.Bulk> keys, String command) throws IOException {
+        return client.pipeline(keys.stream()
+                .map(key -> new byte[][] {bytes(command), key.bytes()})
+                .toList());
+    }
+
+    /** Returns the command that reads a whole value of this type. */
+    private static byte[][] read(String type, byte[] key) {
         return switch (type) {
-            case "string" -> printed(client.call(bytes("GET"), key), false);
-            case "list" -> printed(client.call(bytes("LRANGE"), key, ALL, END), false);
-            case "set" -> printed(client.call(bytes("SMEMBERS"), key), true);
-            case "zset" -> printed(client.call(bytes("ZRANGE"), key, ALL, END, bytes("WITHSCORES")), false);
-            case "hash" -> fields(client.call(bytes("HGETALL"), key));
-            case "stream" -> stream(client, key);
+            case "string" -> new byte[][] {bytes("GET"), key};
+            case "list" -> new byte[][] {bytes("LRANGE"), key, ALL, END};
+            case "set" -> new byte[][] {bytes("SMEMBERS"), key};
+            case "zset" -> new byte[][] {bytes("ZRANGE"), key, ALL, END, bytes("WITHSCORES")};
+            case "hash" -> new byte[][] {bytes("HGETALL"), key};
+            case "stream" -> new byte[][] {bytes("XRANGE"), key, bytes("-"), bytes("+")};
             default -> throw new AssertionError("a key of type " + type);
         };
     }
 
-    /**
-     * Entries, groups, and what is pending in them; not the times, nor how much a group has read, which Redis does not
-     * tell its replicas.
-     */
-    private static String stream(TestClient client, byte[] key) throws IOException {
+    /** Describes a stream's groups and pending entries, without the times and read counters that Redis does not replicate. */
+    private static String groups(TestClient client, byte[] key) throws IOException {
         byte[] from = bytes("-");
         byte[] to = bytes("+");
-        StringBuilder all = new StringBuilder(printed(client.call(bytes("XRANGE"), key, from, to), false));
+        StringBuilder all = new StringBuilder();
         for (Reply group : client.call(bytes("XINFO"), bytes("GROUPS"), key).elements()) {
             List<Reply> told = group.elements();
             byte[] name = ((Reply.Bulk) told.get(1)).bytes();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dvedette.tree.seeds=17,18} chooses the seeds.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class TreeIT {
 
     private static final String SEEDS = "vedette.tree.seeds";

@@ -28,6 +28,10 @@ import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -159,14 +163,18 @@ class RestrictionsIT {
     void repliesDoNotPileUpForAnUnauthenticatedClient(Kind kind) throws Exception {
         Node node = nodes.start(kind, "requirepass secret");
         byte[] requests = "PING\r\n".repeat(10_000).getBytes(StandardCharsets.US_ASCII);
-        try (TestClient connection = node.connect()) {
-            assertThrows(IOException.class, () -> {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                TestClient connection = node.connect()) {
+            Future<?> flood = threads.submit(() -> assertThrows(IOException.class, () -> {
                 for (int i = 0; i < 1000; i++) {
                     connection.write(requests);
                 }
-            });
+            }));
+            node.awaitLog("output buffer limits");
+            // While this side's receive buffer is full, the kernel can take minutes to notice the close.
+            connection.readToEnd();
+            flood.get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
         }
-        node.awaitLog("output buffer limits");
     }
 
     @Test

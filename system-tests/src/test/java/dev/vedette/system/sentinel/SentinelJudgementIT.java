@@ -64,6 +64,8 @@ class SentinelJudgementIT {
             servers.add(started(maker, Node.Kind.SERVER, "server" + i, lines, arguments));
         }
         servers.forEach(Node::awaitServing);
+        // Only for the first sync: a restart restores the configured delay.
+        assertEquals("OK", TestClient.text(first().port(), "CONFIG", "SET", "repl-diskless-sync-delay", "0"));
         for (Node replica : servers.subList(1, 3)) {
             replica.awaitUp();
         }

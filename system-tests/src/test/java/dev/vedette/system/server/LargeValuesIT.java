@@ -28,6 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class LargeValuesIT {
 
+    private static final String NO_SYNC_DELAY = "repl-diskless-sync-delay 0";
     private static final int MEGABYTE = 1 << 20;
 
     @TempDir
@@ -38,7 +39,7 @@ class LargeValuesIT {
 
     @BeforeEach
     void start() throws Exception {
-        server = Node.server(Maker.VEDETTE, folder, "save \"\"");
+        server = Node.server(Maker.VEDETTE, folder, "save \"\"", NO_SYNC_DELAY);
         client = server.connect();
     }
 
@@ -112,7 +113,7 @@ class LargeValuesIT {
     void theyReachAReplicaAndItsReplica() throws Exception {
         byte[] value = new byte[64 * MEGABYTE];
         new Random(2).nextBytes(value);
-        try (Node replica = Node.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
+        try (Node replica = Node.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"", NO_SYNC_DELAY);
                 Node last = Node.server(Maker.VEDETTE, folder.resolve("last"), "save \"\"")) {
             replica.follow(server);
             replica.awaitUp();

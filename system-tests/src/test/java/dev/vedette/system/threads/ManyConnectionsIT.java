@@ -27,6 +27,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * append-only file is written and a replica synchronizes. {@code -Dvedette.seed=N} replays the requests of a failure, and {@code
  * -Dvedette.rounds=N} runs longer.
  */
+@Order(1)
 class ManyConnectionsIT {
 
     private static final int WRITERS = 200;
