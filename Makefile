@@ -1,6 +1,6 @@
 # `make help` lists the targets. Maven runs on the JDK that scripts/jdk25.sh finds, because the formatter must parse Java 25.
 MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
-	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
+	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
@@ -34,7 +34,7 @@ lint: ## Lint and type-check the Python, shell and JavaScript files and the work
 	@. scripts/tools-env.sh && scripts/lint/lint.py
 
 check: lint ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
-	$(MVN) -T 2 test
+	$(MVN) -T 2 test -Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10
 
 test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)

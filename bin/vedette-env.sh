@@ -80,7 +80,7 @@ vedette_build() {
   fi
   # Maven compiles in its own JVM if that is a JDK 25, which is much faster than one javac per module.
   [ ! -x "${vedette_java}c" ] || export JAVA_HOME="${vedette_java%/bin/java}"
-  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}"
+  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms384m ${MAVEN_OPTS:-}"
   # This directory enables vedette_make_cache.
   mkdir -p "$vedette_lib/aot"
   vedette_log=$vedette_home/target/first-build.log
