@@ -11,7 +11,7 @@ import java.util.Set;
  * @param families the replication groups that sentinels monitor, sorted by name
  * @param nodes all nodes, sorted by ID
  * @param failovers newest first
- * @param events oldest first, at most {@link ClusterState#EVENTS_MAX}
+ * @param events oldest first; only the most recent are kept
  */
 public record ClusterView(
         long nowMillis,
