@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Random commands, sent to a real redis-server and to a store in memory: each reply must be the same, and so must all
@@ -30,6 +31,7 @@ public final class RandomCommands {
     private final List<String> commands;
     private final Arguments arguments;
     private final Set<String> unordered;
+    private UnaryOperator<String> normalizer = UnaryOperator.identity();
 
     /**
      * Commands to choose from, of words that {@code arguments} replaces.
@@ -40,6 +42,12 @@ public final class RandomCommands {
         this.commands = commands;
         this.arguments = arguments;
         this.unordered = unordered;
+    }
+
+    /** Rewrites the text of each reply from both servers before comparing them. */
+    public RandomCommands normalizing(UnaryOperator<String> newNormalizer) {
+        normalizer = newNormalizer;
+        return this;
     }
 
     /** Sends so many; the seed in a failure's text repeats it. */
@@ -57,8 +65,8 @@ public final class RandomCommands {
                 boolean sorted = unordered.contains(new String(words[0], StandardCharsets.ISO_8859_1));
                 int number = i;
                 assertEquals(
-                        text(theirs, sorted),
-                        text(own, sorted),
+                        normalizer.apply(text(theirs, sorted)),
+                        normalizer.apply(text(own, sorted)),
                         () -> "seed " + seed + ", command " + number + ": " + shown(words));
             }
             assertEquals(

@@ -102,7 +102,8 @@ public final class KeyPositions {
             }
             step = keyNum.step();
             first = begin + keyNum.firstKey();
-            last = (int) Math.min(Integer.MAX_VALUE, first + args.integer(countArg) - 1);
+            long count = Math.clamp(args.integer(countArg), 0, args.count());
+            last = (int) Math.min(Integer.MAX_VALUE, first + (count - 1) * step);
         } else {
             return false;
         }

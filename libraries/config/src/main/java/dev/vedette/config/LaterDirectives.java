@@ -35,6 +35,8 @@ final class LaterDirectives {
             integer("slowlog-entry-max-argc", 32, 2, INT_MAX, HIDDEN),
             integer("slowlog-entry-max-string-len", 128, 1, LONG_MAX, HIDDEN),
             text("locale-collate", "", HIDDEN),
+            integer("stream-idmp-duration", 100, 1, 86_400, HIDDEN),
+            integer("stream-idmp-maxsize", 100, 1, 10_000, HIDDEN),
             unsigned("set-max-listpack-entries", 128, 0, LONG_MAX, HIDDEN, NO_EFFECT),
             unsigned("set-max-listpack-value", 64, 0, LONG_MAX, HIDDEN, NO_EFFECT),
             yesNo("hide-user-data-from-log", false, HIDDEN, NO_EFFECT),

@@ -3,12 +3,15 @@ package dev.vedette.syntax;
 /**
  * Matches Redis glob patterns against bytes: {@code *}, {@code ?}, {@code [a-c]}, {@code [^x]} and {@code \} escapes.
  * The results equal those of Redis's stringmatchlen, including its quirks: only the empty pattern matches an empty
- * text, a range may end with the bracket ({@code [a-]}), and ranges compare signed bytes.
+ * text, a range may end with the bracket ({@code [a-]}), ranges compare signed bytes, and a pattern with more than
+ * 1,000 separate stars matches nothing.
  *
  * <p>On a mismatch, the matcher backtracks only to the most recent star. It uses no recursion and takes O(pattern
  * length * text length) time, even for a malicious pattern.
  */
 public final class Glob {
+
+    private static final int STARS_MAX = 1000;
 
     private Glob() {}
 
@@ -31,12 +34,16 @@ public final class Glob {
         int p = 0;
         int t = from;
         int afterStar = -1;
+        int stars = 0;
         int starEnd = 0; // text index after the bytes matched by the most recent star
         while (t < end) {
             if (p < pattern.length && pattern[p] == '*') {
                 p = afterStars(pattern, p);
                 if (p == pattern.length) {
                     return true;
+                }
+                if (++stars > STARS_MAX) {
+                    return false;
                 }
                 afterStar = p;
                 starEnd = t;

@@ -46,7 +46,9 @@ class GlobTest {
         assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
             assertFalse(matches("a*".repeat(2_000) + "b", text));
             assertFalse(matches("*?".repeat(2_000) + "[b]", text));
-            assertTrue(matches("*a".repeat(20_000), text));
+            assertTrue(matches("*a".repeat(1_000), text));
+            // Redis gives up on a pattern with more stars.
+            assertFalse(matches("*a".repeat(1_001), text));
         });
     }
 

@@ -2,11 +2,14 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandTable;
+import dev.vedette.store.client.ClientState;
 import dev.vedette.store.client.KeyWaits;
+import dev.vedette.store.client.Pauses;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.instance.Timers;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.ExpiryMode;
 import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Session;
@@ -41,9 +44,14 @@ public final class BlockedClients {
     /** Approximate bookkeeping overhead per awaited key, excluding its name. */
     private static final int WAITED_KEY_BYTES = 250;
 
+    private static final long PAUSED_RETRY_MILLIS = 100;
+    /** A longer delay is shortened, so that timers cannot overflow. An early retry is harmless. */
+    private static final long RETRY_MAX_MILLIS = 86_400_000;
+
     private final Clock clock;
     private final Dataset dataset;
     private final KeyWaits keyWaits;
+    private final Pauses pauses;
     private final CommandTable<Command> commands;
     private final CommandRunner runner;
     private final CommandRecorder recorder;
@@ -53,20 +61,22 @@ public final class BlockedClients {
     private final ArrayDeque<Session> unblocked = new ArrayDeque<>();
 
     private final IdentityHashMap<Session.Wait, Timers.Timer> deadlines = new IdentityHashMap<>();
+    private final IdentityHashMap<Session.Wait, Timers.Timer> retries = new IdentityHashMap<>();
     private boolean serving;
     private boolean resuming;
 
     BlockedClients(
             Clock clock,
             Dataset dataset,
-            KeyWaits keyWaits,
+            ClientState clients,
             CommandTable<Command> commands,
             CommandRunner runner,
             CommandRecorder recorder,
             Scripts scripts) {
         this.clock = clock;
         this.dataset = dataset;
-        this.keyWaits = keyWaits;
+        this.keyWaits = clients.keyWaits;
+        this.pauses = clients.pauses;
         this.commands = commands;
         this.runner = runner;
         this.recorder = recorder;
@@ -89,7 +99,7 @@ public final class BlockedClients {
             long deadlineMillis,
             Attempt attempt,
             TimeoutReply timeoutReply,
-            @Nullable String lossError) {
+            boolean failsOnLoss) {
         Session session = call.session();
         Command command = call.command();
         Args args = call.args().copy();
@@ -110,7 +120,7 @@ public final class BlockedClients {
 
             @Override
             public boolean failsOnLoss() {
-                return lossError != null;
+                return failsOnLoss;
             }
 
             @Override
@@ -118,13 +128,8 @@ public final class BlockedClients {
                 if (session.waiting != this) {
                     return false;
                 }
-                if (entry != null && Entries.type(entry) == type) {
-                    return ready.mayServe() && serve(session, command, args, attempt, ready.place());
-                }
-                if (lossError != null) {
-                    endWait(session, lossError);
-                }
-                return lossError != null;
+                boolean runs = entry != null && Entries.type(entry) == type ? ready.mayServe() : failsOnLoss;
+                return runs && serve(session, command, args, attempt, ready.place());
             }
 
             @Override
@@ -203,13 +208,35 @@ public final class BlockedClients {
         }));
     }
 
+    /** See {@link Call#retryAfter}. */
+    void retryAfter(Session session, long delayMillis) {
+        Session.Wait wait = session.waiting;
+        if (!(wait instanceof KeyWaits.KeyWait onKeys)) {
+            throw new IllegalStateException("the client is not blocked on keys");
+        }
+        cancel(retries.put(wait, clock.after(Math.clamp(delayMillis, 1, RETRY_MAX_MILLIS), () -> {
+            retries.remove(wait);
+            // The attempt may write.
+            if (pauses.postpones(true)) {
+                retryAfter(session, PAUSED_RETRY_MILLIS);
+            } else {
+                keyWaits.keyAdded(onKeys.database(), onKeys.keys().getFirst().bytes());
+                afterCommand();
+            }
+        })));
+    }
+
+    private static void cancel(Timers.@Nullable Timer timer) {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
     /** Ends the wait without a reply. */
     void cancel(Session session, Session.Wait wait) {
         session.waiting = null;
-        Timers.Timer deadline = deadlines.remove(wait);
-        if (deadline != null) {
-            deadline.cancel();
-        }
+        cancel(deadlines.remove(wait));
+        cancel(retries.remove(wait));
         wait.cancel(session);
     }
 
@@ -267,8 +294,6 @@ public final class BlockedClients {
         } finally {
             serving = false;
         }
-        // The lookups may have expired a key, whose deletion must be propagated.
-        dataset.changes.endUnit(true);
         resumeUnblocked();
     }
 
@@ -280,7 +305,10 @@ public final class BlockedClients {
         int passed = 0;
         Iterator<KeyWaits.KeyWait> waits = keyWaits.waitsFor(place, passed);
         while (waits.hasNext()) {
+            // As in Redis, this check does not delete an expired key.
+            ExpiryMode mode = dataset.keyspace.setExpiryMode(ExpiryMode.HIDE);
             Object entry = dataset.keyspace.database(place.database()).peek(key, 0, key.length);
+            dataset.keyspace.setExpiryMode(mode);
             if (entry == null && !keyWaits.hasWaitsThatFailOnDelete()) {
                 return;
             }

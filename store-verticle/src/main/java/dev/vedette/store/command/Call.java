@@ -468,11 +468,12 @@ public final class Call extends Request {
             long deadlineMillis,
             BlockedClients.Attempt attempt,
             BlockedClients.TimeoutReply timeoutReply) {
-        waitForKeys(keys, type, deadlineMillis, attempt, timeoutReply, null);
+        waitForKeys(keys, type, deadlineMillis, attempt, timeoutReply, false);
     }
 
     /**
-     * Like the overload above, but also unblocks the client with {@code lossError} if a key is deleted or changes type.
+     * Like the overload above, but with {@code failsOnLoss} the attempt also runs when a key is deleted or changes type,
+     * and must then reply with an error.
      */
     public void waitForKeys(
             List<byte[]> keys,
@@ -480,8 +481,13 @@ public final class Call extends Request {
             long deadlineMillis,
             BlockedClients.Attempt attempt,
             BlockedClients.TimeoutReply timeoutReply,
-            @Nullable String lossError) {
-        dispatcher.blocked().blockOnKeys(this, keys, type, deadlineMillis, attempt, timeoutReply, lossError);
+            boolean failsOnLoss) {
+        dispatcher.blocked().blockOnKeys(this, keys, type, deadlineMillis, attempt, timeoutReply, failsOnLoss);
+    }
+
+    /** Retries the client, which is blocked on keys, after the delay even if no key changes. Replaces an earlier delay. */
+    public void retryAfter(long delayMillis) {
+        dispatcher.blocked().retryAfter(session, delayMillis);
     }
 
     /** Blocks the client on a condition other than keys. */

@@ -124,9 +124,12 @@ public abstract sealed class Request permits Call {
             return 0;
         }
         double millis = Math.ceil(seconds * 1000);
-        // Redis reports a value that overflows 64 bits as negative.
-        if (millis < 0 || millis >= 0x1p63) {
+        if (millis < 0) {
             fail("ERR timeout is negative");
+            return 0;
+        }
+        if (millis + nowMillis() >= 0x1p63) {
+            fail("ERR timeout is out of range");
             return 0;
         }
         return millis == 0 || millis > Long.MAX_VALUE / 2.0 ? Long.MAX_VALUE : nowMillis() + (long) millis;

@@ -56,12 +56,15 @@ public final class Settings {
     public int listCompressDepth;
     public long streamNodeMaxBytes;
     public long streamNodeMaxEntries;
+    public int streamIdmpDurationSeconds = 100;
+    public int streamIdmpMaxSize = 100;
     public int hllSparseMaxBytes;
     /** DEBUG SET-ACTIVE-EXPIRE. */
     public boolean activeExpire = true;
 
     public boolean lazyfreeLazyEviction;
     public boolean lazyfreeLazyExpire;
+    public boolean lazyfreeLazyServerDel;
     public boolean lazyfreeLazyUserDel;
     public boolean lazyfreeLazyUserFlush;
     public int maxClients;
@@ -115,6 +118,7 @@ public final class Settings {
         lazyfreeLazyEviction = flag("lazyfree-lazy-eviction");
         busyReplyThresholdMillis = number("busy-reply-threshold");
         lazyfreeLazyExpire = flag("lazyfree-lazy-expire");
+        lazyfreeLazyServerDel = flag("lazyfree-lazy-server-del");
         lazyfreeLazyUserDel = flag("lazyfree-lazy-user-del");
         lazyfreeLazyUserFlush = flag("lazyfree-lazy-user-flush");
         readEncodings();
@@ -131,6 +135,8 @@ public final class Settings {
         listCompressDepth = clamped("list-compress-depth");
         streamNodeMaxBytes = number("stream-node-max-bytes");
         streamNodeMaxEntries = number("stream-node-max-entries");
+        streamIdmpDurationSeconds = clamped("stream-idmp-duration");
+        streamIdmpMaxSize = clamped("stream-idmp-maxsize");
         hllSparseMaxBytes = clamped("hll-sparse-max-bytes");
     }
 

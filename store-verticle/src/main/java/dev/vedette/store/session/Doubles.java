@@ -7,9 +7,12 @@ public final class Doubles {
 
     private Doubles() {}
 
+    /** Integers up to this magnitude are printed with all their digits. */
+    private static final double INTEGER_MAX = 0x1p62;
+
     /**
-     * Formats a score as Redis 7.0 does: {@code inf}, {@code -inf}, {@code nan}, or C's {@code %.17g}. Integers have no
-     * fraction, and 0.1 becomes 0.10000000000000001.
+     * Formats a score as Redis does since 7.2: {@code inf}, {@code -inf}, {@code nan}, an integer, or the shortest decimal
+     * that parses back to the same value.
      */
     public static String text(double value) {
         if (Double.isNaN(value)) {
@@ -21,14 +24,29 @@ public final class Doubles {
         if (value == 0) {
             return 1 / value < 0 ? "-0" : "0";
         }
-        if (value == Math.rint(value) && Math.abs(value) < 1e17) {
+        if (value == Math.rint(value) && Math.abs(value) <= INTEGER_MAX) {
             return Long.toString((long) value);
         }
-        return general17(value);
+        BigDecimal shortest = BigDecimal.valueOf(value).stripTrailingZeros();
+        int decimals = shortest.scale();
+        int exponent = shortest.precision() - decimals - 1;
+        // Redis avoids an exponent for up to 7 trailing zeros, up to 6 decimals, and moderate magnitudes.
+        if (decimals <= 0 ? decimals >= -7 : decimals < 7 || Math.abs(exponent) < 4) {
+            return shortest.toPlainString();
+        }
+        String digits = shortest.unscaledValue().abs().toString();
+        return (value < 0 ? "-" : "")
+                + digits.charAt(0)
+                + (digits.length() > 1 ? "." + digits.substring(1) : "")
+                + (exponent < 0 ? "e" : "e+")
+                + exponent;
     }
 
-    /** Formats like C's {@code %.17g}. */
-    static String general17(double value) {
+    /** Formats a score as Redis 7.0 does, with C's {@code %.17g}: 0.1 becomes 0.10000000000000001. */
+    public static String general17(double value) {
+        if (!Double.isFinite(value) || value == Math.rint(value) && Math.abs(value) < 1e17) {
+            return text(value);
+        }
         BigDecimal rounded =
                 new BigDecimal(value).round(new java.math.MathContext(17, java.math.RoundingMode.HALF_EVEN));
         int exponent = rounded.precision() - rounded.scale() - 1;

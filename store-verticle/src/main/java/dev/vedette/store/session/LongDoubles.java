@@ -21,7 +21,9 @@ public final class LongDoubles {
     private static final int EXPONENT_MAX = 4932;
 
     private static final int EXPONENT_MIN = -4951;
-    private static final BigDecimal LARGEST = new BigDecimal(
+
+    /** The largest finite long double. */
+    public static final BigDecimal LARGEST = new BigDecimal(
             BigInteger.ONE.shiftLeft(MANTISSA_BITS).subtract(BigInteger.ONE).shiftLeft(16384 - MANTISSA_BITS));
 
     private LongDoubles() {}

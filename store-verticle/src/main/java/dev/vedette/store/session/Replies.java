@@ -607,7 +607,12 @@ public final class Replies {
 
     /** Like {@link #dbl}, but with no exponent and up to 17 decimals. */
     public void plainDouble(double value) {
-        byte[] text = LongDoubles.text(new BigDecimal(value));
+        plainDouble(new BigDecimal(value));
+    }
+
+    /** Like {@link #plainDouble(double)}, for a long double. */
+    public void plainDouble(BigDecimal value) {
+        byte[] text = LongDoubles.text(value);
         if (protocol == 3) {
             put(new byte[] {','});
             put(text);

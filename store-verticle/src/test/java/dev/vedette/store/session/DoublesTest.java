@@ -36,6 +36,17 @@ class DoublesTest {
         assertEquals(Double.parseDouble("-" + text), parse("-" + text));
     }
 
+    /** Recorded from Redis 8.8 and Valkey 9.1. */
+    @Test
+    void formatsLikeTheNewerServers() {
+        String recorded = "0.1 100000000000000000 4611686018427387904 4611686018427389000 5e+18 1234567890123456800000"
+                + " 123456789012345690000000 1.2345678901234568e+24 0.000001 1e-7 1.5e-6 0.000015 1.2345678e-4 0.0012345678"
+                + " 1234.5678901 12345.678901 1.23456789012e+4 1798283005.123456 -1.25e-10 1.7976931348623157e+308";
+        for (String text : recorded.split(" ")) {
+            assertEquals(text, Doubles.text(parse(text)));
+        }
+    }
+
     @Test
     void takesWhatStrtodTakes() {
         assertEquals(16, parse("0x10"));

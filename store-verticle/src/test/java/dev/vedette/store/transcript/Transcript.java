@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /**
  * One transcript: its settings and its steps.
  *
+ * @param servers the newer servers that behave this way, or empty for Redis 7.0
  * @param remarks the lines that are neither a step nor expected of one, by their numbers
  */
 record Transcript(
@@ -30,6 +31,7 @@ record Transcript(
         List<String> configuration,
         boolean resp3,
         boolean memoryOnly,
+        List<String> servers,
         List<Step> steps,
         SortedMap<Integer, String> remarks) {
 
@@ -92,6 +94,7 @@ record Transcript(
         List<String> configuration = new ArrayList<>();
         boolean resp3 = false;
         boolean memoryOnly = false;
+        List<String> servers = List.of();
         List<Step> steps = new ArrayList<>();
         SortedMap<Integer, String> remarks = new TreeMap<>();
         int number = 0;
@@ -111,6 +114,8 @@ record Transcript(
                 resp3 = true;
             } else if (line.equals("!memory")) {
                 memoryOnly = true;
+            } else if (line.startsWith("!servers ")) {
+                servers = List.of(line.substring(9).split(" "));
             } else if (command.matches()) {
                 Step.Kind kind = switch (command.group(1)) {
                     case "~" -> Step.Kind.COMMAND_SORTED;
@@ -140,7 +145,7 @@ record Transcript(
                 steps.getLast().expected.add(line);
             }
         }
-        return new Transcript(file, configuration, resp3, memoryOnly, steps, remarks);
+        return new Transcript(file, configuration, resp3, memoryOnly, servers, steps, remarks);
     }
 
     /** Plays it; fails at the first step that goes otherwise, or records them all. */

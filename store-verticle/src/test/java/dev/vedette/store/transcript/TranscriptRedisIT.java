@@ -42,7 +42,8 @@ class TranscriptRedisIT {
                         throw new java.io.UncheckedIOException(e);
                     }
                 })
-                .filter(transcript -> !transcript.memoryOnly())
+                .filter(transcript ->
+                        !transcript.memoryOnly() && transcript.servers().isEmpty())
                 .map(transcript -> DynamicTest.dynamicTest(transcript.toString(), () -> {
                     Path own = Files.createTempDirectory(folder, "redis");
                     List<String> options = new ArrayList<>();

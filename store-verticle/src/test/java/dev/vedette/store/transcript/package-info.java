@@ -21,6 +21,7 @@
  *   !config maxmemory 1mb        on the first lines: configuration of the server
  *   !resp3                       on the first lines: every client speaks RESP3
  *   !memory                      on the first lines: says what is ours alone, is not shown to a real redis-server
+ *   !servers redis8 valkey9      on the first lines: the newer servers, one or both, to check it against instead of Redis 7.0
  * </pre>
  *
  * <p>{@code -Dvedette.transcripts.record=true} writes the answers into the files instead of comparing them; the difference

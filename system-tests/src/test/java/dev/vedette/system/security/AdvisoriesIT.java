@@ -169,7 +169,10 @@ class AdvisoriesIT {
     @Test
     void xackdelWithManyIds() throws IOException {
         run("XGROUP CREATE s g 0 MKSTREAM");
-        assertRefused("unknown command", client, "XACKDEL s g IDS 100" + " 1-1".repeat(100));
+        for (String command : List.of("XACKDEL s g", "XDELEX s")) {
+            String[] words = (command + " IDS 10000" + " 1-1".repeat(10_000)).split(" ");
+            assertEquals(10_000, client.call(words).elements().size());
+        }
     }
 
     /** CVE-2025-67733. */

@@ -14,7 +14,6 @@ import static dev.vedette.store.command.Command.command;
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
-import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.NotifyClass;
@@ -22,7 +21,6 @@ import dev.vedette.store.keyspace.value.HashValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,13 +41,6 @@ public final class FieldExpiryCommands {
     private static final byte[] FIELDS = ascii("FIELDS");
     private static final byte[] PXAT = ascii("PXAT");
     private static final byte[] KEEPTTL = ascii("KEEPTTL");
-
-    private static final String MISPLACED = "ERR Mandatory argument FIELDS is missing or not at the right position";
-    private static final String NOT_POSITIVE = "ERR Number of fields must be a positive integer";
-    private static final String MISCOUNTED = "ERR The `numfields` parameter must match the number of arguments";
-
-    /** The latest expiry time that Redis accepts: 46 bits of Unix time in milliseconds. */
-    private static final long EXPIRE_AT_MAX_MILLIS = (1L << 46) - 1;
 
     /** Per-field replies of HTTL and HPERSIST for a missing field and for a field without a TTL. */
     private static final int NO_FIELD = -2;
@@ -109,7 +100,7 @@ public final class FieldExpiryCommands {
     }
 
     private static Command setter(String name, String summary) {
-        return hash(name, summary, "7.4.0", -6, WRITE, DENYOOM, FAST).keys(at(1, UPDATE));
+        return hash(name, summary, "7.4.0", -6, WRITE, FAST).keys(at(1, UPDATE));
     }
 
     private static Command getter(String name, String summary) {
@@ -119,51 +110,20 @@ public final class FieldExpiryCommands {
     // ------------------------------------------------------------------ arguments
 
     /**
-     * Parses {@code FIELDS numfields} at argument {@code at} and returns the index of the first field. Replies with an
-     * error if the clause is missing or the count differs from the number of remaining arguments.
+     * Parses {@code FIELDS numfields} of a command that has no options, and returns the index of the first field. Replies
+     * with an error if the clause is missing or the count differs from the number of remaining arguments.
      */
-    private static int fieldsFrom(Call call, int at, String notPositive) {
-        if (at + 1 >= call.argc() || !call.args().is(at, "fields")) {
-            call.fail(MISPLACED);
+    private static int fieldsFrom(Call call) {
+        // Valkey does not check the keyword, and propagates it as given.
+        if (!call.args().is(2, "fields") && !call.fromMaster()) {
+            call.fail(FieldOptions.MISPLACED);
             return 0;
         }
-        long count = call.integerArg(at + 1, 1, Long.MAX_VALUE, notPositive);
-        if (!call.failed() && count != call.argc() - at - 2) {
-            call.fail(MISCOUNTED);
+        long count = call.integerArg(3, 1, Long.MAX_VALUE, "ERR Number of fields must be a positive integer");
+        if (!call.failed() && count != call.argc() - 4) {
+            call.fail(FieldOptions.MISCOUNTED);
         }
-        return at + 2;
-    }
-
-    /** Parses an expiry argument and returns it as Unix time in milliseconds. */
-    private static long timeArg(Call call, int arg, boolean seconds, boolean relative) {
-        long time = call.integerArg(arg);
-        if (call.failed()) {
-            return 0;
-        }
-        if (time < 0) {
-            call.fail("ERR invalid expire time, must be >= 0");
-            return 0;
-        }
-        long from = relative ? call.nowMillis() : 0;
-        long unit = seconds ? 1000 : 1;
-        if (time > (EXPIRE_AT_MAX_MILLIS - from) / unit) {
-            call.fail("ERR invalid expire time in '" + call.command().fullName() + "' command");
-            return 0;
-        }
-        return from + time * unit;
-    }
-
-    /** Returns true if the argument is EX, PX, EXAT or PXAT. */
-    private static boolean isTimeOption(Args args, int arg) {
-        return args.is(arg, "ex") || args.is(arg, "px") || args.is(arg, "exat") || args.is(arg, "pxat");
-    }
-
-    /** Parses the time that follows an EX, PX, EXAT or PXAT option. */
-    private static long timeAfter(Call call, int option) {
-        Args args = call.args();
-        boolean seconds = args.is(option, "ex") || args.is(option, "exat");
-        boolean relative = args.is(option, "ex") || args.is(option, "px");
-        return timeArg(call, option + 1, seconds, relative);
+        return 4;
     }
 
     private static boolean contains(Args args, HashValue hash, int field) {
@@ -185,18 +145,17 @@ public final class FieldExpiryCommands {
         if (call.failed()) {
             return;
         }
-        long at = timeArg(call, 2, seconds, relative);
+        long at = FieldOptions.timeArg(call, 2, seconds, relative);
         if (call.failed()) {
             return;
         }
-        String word = new String(call.bytes(3), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
-        boolean conditional = List.of("nx", "xx", "gt", "lt").contains(word);
-        int from = fieldsFrom(call, conditional ? 4 : 3, "ERR Parameter `numFields` should be greater than 0");
+        FieldOptions options = new FieldOptions(call, FieldOptions.Form.EXPIRE);
         if (call.failed()) {
             return;
         }
         Args args = call.args();
-        int end = args.count();
+        int from = options.from;
+        int end = options.end;
         call.out().array(end - from);
         boolean due = call.isDue(at);
         int[] changed = new int[end - from];
@@ -204,7 +163,7 @@ public final class FieldExpiryCommands {
         for (int i = from; i < end; i++) {
             if (hash == null || !contains(args, hash, i)) {
                 call.out().integer(NO_FIELD);
-            } else if (conditional && !conditionHolds(word, expireAt(args, hash, i), at)) {
+            } else if (!options.allows(expireAt(args, hash, i), at)) {
                 call.out().integer(REFUSED);
             } else {
                 if (due) {
@@ -219,15 +178,6 @@ public final class FieldExpiryCommands {
         if (hash != null) {
             reportExpiryChange(call, hash, Arrays.copyOf(changed, changes), due, at);
         }
-    }
-
-    private static boolean conditionHolds(String condition, long present, long at) {
-        return switch (condition) {
-            case "nx" -> present == -1;
-            case "xx" -> present != -1;
-            case "gt" -> present != -1 && at > present;
-            default -> present == -1 || at < present;
-        };
     }
 
     /** Notifies and propagates that the fields at the given argument indexes were deleted or got a new expiry time. */
@@ -275,7 +225,7 @@ public final class FieldExpiryCommands {
         if (call.failed()) {
             return;
         }
-        int from = fieldsFrom(call, 2, NOT_POSITIVE);
+        int from = fieldsFrom(call);
         if (call.failed()) {
             return;
         }
@@ -289,7 +239,7 @@ public final class FieldExpiryCommands {
                 call.out().integer(NO_TIME);
             } else {
                 long millis = relative ? at - call.nowMillis() : at;
-                call.out().integer(seconds ? (millis + 999) / 1000 : millis);
+                call.out().integer(seconds ? Math.ceilDiv(millis, 1000) : millis);
             }
         }
     }
@@ -299,7 +249,7 @@ public final class FieldExpiryCommands {
         if (call.failed()) {
             return;
         }
-        int from = fieldsFrom(call, 2, NOT_POSITIVE);
+        int from = fieldsFrom(call);
         if (call.failed()) {
             return;
         }
@@ -325,12 +275,11 @@ public final class FieldExpiryCommands {
     // ------------------------------------------------------------------ HGETEX, HGETDEL and HSETEX
 
     /**
-     * Replies with the values of the fields starting at argument {@code from}. Returns the argument indexes of the
-     * fields that exist.
+     * Replies with the values of the fields in {@code [from, end)}, and optionally deletes each as it is read. Returns
+     * the argument indexes of the fields that existed.
      */
-    private static int[] values(Call call, @Nullable HashValue hash, int from) {
+    private static int[] values(Call call, @Nullable HashValue hash, int from, int end, boolean deletes) {
         Args args = call.args();
-        int end = args.count();
         call.out().array(end - from);
         int[] present = new int[end - from];
         int count = 0;
@@ -339,6 +288,9 @@ public final class FieldExpiryCommands {
             if (hash != null && hash.get(args.array(i), args.offset(i), args.length(i), found)) {
                 call.out().bulk(found.array(), found.offset(), found.length());
                 present[count++] = i;
+                if (deletes) {
+                    hash.remove(args.array(i), args.offset(i), args.length(i));
+                }
             } else {
                 call.out().nil();
             }
@@ -352,26 +304,20 @@ public final class FieldExpiryCommands {
             return;
         }
         Args args = call.args();
-        boolean timed = isTimeOption(args, 2);
-        boolean persist = args.is(2, "persist");
-        long at = timed ? timeAfter(call, 2) : -1;
+        FieldOptions options = new FieldOptions(call, FieldOptions.Form.GET);
         if (call.failed()) {
             return;
         }
-        int from = fieldsFrom(call, timed ? 4 : persist ? 3 : 2, NOT_POSITIVE);
-        if (call.failed()) {
-            return;
-        }
-        int[] present = values(call, hash, from);
-        if (hash == null || !timed && !persist) {
+        long at = options.expireAt;
+        boolean timed = at != -1;
+        boolean due = timed && call.isDue(at);
+        int[] present = values(call, hash, options.from, options.end, due);
+        if (hash == null || !timed && !options.persist) {
             return;
         }
         if (timed) {
-            boolean due = call.isDue(at);
-            for (int field : present) {
-                if (due) {
-                    hash.remove(args.array(field), args.offset(field), args.length(field));
-                } else {
+            if (!due) {
+                for (int field : present) {
                     setExpireAt(args, hash, field, at);
                 }
             }
@@ -398,92 +344,20 @@ public final class FieldExpiryCommands {
         if (call.failed()) {
             return;
         }
-        int from = fieldsFrom(call, 2, NOT_POSITIVE);
+        int from = fieldsFrom(call);
         if (call.failed()) {
             return;
         }
-        int[] present = values(call, hash, from);
+        int[] present = values(call, hash, from, call.argc(), true);
         if (hash == null || present.length == 0) {
             return;
-        }
-        Args args = call.args();
-        for (int field : present) {
-            hash.remove(args.array(field), args.offset(field), args.length(field));
         }
         call.addChanges(present.length - 1L);
         reportDeleted(call, hash, present);
     }
 
-    /** The options of HSETEX. */
-    private static final class SetOptions {
-        private boolean onlyNew;
-        private boolean onlyPresent;
-        private boolean keepTimes;
-        private boolean timed;
-        private long at = -1;
-        private int from;
-
-        /** Parses the options. Replies with an error if they are invalid. */
-        static SetOptions parse(Call call) {
-            SetOptions options = new SetOptions();
-            int i = 2;
-            while (!call.failed() && options.from == 0) {
-                i = options.next(call, i);
-            }
-            return options;
-        }
-
-        private int next(Call call, int i) {
-            Args args = call.args();
-            if (i >= args.count()) {
-                call.fail(Errors.arity(call.command().fullName()));
-            } else if (args.is(i, "fields")) {
-                fields(call, i);
-            } else if (args.is(i, "fnx") || args.is(i, "fxx")) {
-                if (onlyNew || onlyPresent) {
-                    call.fail("ERR Only one of FXX or FNX arguments can be specified");
-                }
-                onlyNew = args.is(i, "fnx");
-                onlyPresent = !onlyNew;
-            } else if (args.is(i, "keepttl") || isTimeOption(args, i)) {
-                if (keepTimes || timed) {
-                    call.fail("ERR Only one of EX, PX, EXAT, PXAT or KEEPTTL arguments can be specified");
-                    return i;
-                }
-                keepTimes = args.is(i, "keepttl");
-                timed = !keepTimes;
-                return timed ? time(call, i) : i + 1;
-            } else {
-                call.fail("ERR unknown argument: " + new String(call.bytes(i), StandardCharsets.ISO_8859_1));
-            }
-            return i + 1;
-        }
-
-        private int time(Call call, int i) {
-            if (i + 1 >= call.argc()) {
-                call.fail("ERR missing expire time");
-            } else {
-                at = timeAfter(call, i);
-            }
-            return i + 2;
-        }
-
-        private void fields(Call call, int i) {
-            int words = call.argc() - i - 2;
-            if (words < 2) {
-                call.fail(Errors.arity(call.command().fullName()));
-                return;
-            }
-            long count = call.integerArg(i + 1, 1, Integer.MAX_VALUE, "ERR invalid number of fields");
-            if (!call.failed() && (words % 2 != 0 || count != words / 2)) {
-                call.fail(Errors.arity(call.command().fullName()));
-            }
-            from = i + 2;
-        }
-    }
-
     private static void hsetex(Call call) {
-        SetOptions options = SetOptions.parse(call);
+        FieldOptions options = new FieldOptions(call, FieldOptions.Form.SET);
         if (call.failed()) {
             return;
         }
@@ -492,22 +366,26 @@ public final class FieldExpiryCommands {
             return;
         }
         Args args = call.args();
-        int end = args.count();
+        int end = options.end;
         int pairs = (end - options.from) / 2;
         int present = 0;
+        boolean keepsTtl = false;
         for (int i = options.from; i < end; i += 2) {
             present += existing != null && contains(args, existing, i) ? 1 : 0;
+            keepsTtl |= options.keepTtl && existing != null && expireAt(args, existing, i) != -1;
         }
-        if (options.onlyNew && present > 0 || options.onlyPresent && present < pairs) {
+        if ((existing == null ? options.xx : options.nx)
+                || options.fnx && present > 0
+                || options.fxx && present < pairs) {
             call.out().integer(0);
             return;
         }
-        HashValue hash = HashCommands.setPairs(call, existing, options.from, options.keepTimes);
+        HashValue hash = HashCommands.setPairs(call, existing, options.from, end, options.keepTtl);
         call.out().integer(1);
         call.addChanges(pairs - 1L);
         int[] fields = new int[pairs];
         Arrays.setAll(fields, pair -> options.from + 2 * pair);
-        boolean due = options.timed && call.isDue(options.at);
+        boolean due = options.timed() && call.isDue(options.expireAt);
         call.modified(1, NotifyClass.HASH, "hset");
         if (due) {
             for (int field : fields) {
@@ -516,26 +394,27 @@ public final class FieldExpiryCommands {
             reportDeleted(call, hash, fields);
             return;
         }
-        if (options.timed) {
+        if (options.timed()) {
             for (int field : fields) {
-                setExpireAt(args, hash, field, options.at);
+                setExpireAt(args, hash, field, options.expireAt);
             }
             call.db().scheduleFieldExpiry(args.array(1), args.offset(1), args.length(1));
             call.notifyOnly(1, NotifyClass.HASH, "hexpire");
         }
-        propagateSet(call, options, end);
+        propagateSet(call, options, keepsTtl);
     }
 
-    private static void propagateSet(Call call, SetOptions options, int end) {
-        boolean plain = !options.timed && !options.keepTimes;
+    private static void propagateSet(Call call, FieldOptions options, boolean keepsTtl) {
+        int end = options.end;
+        boolean plain = !options.timed() && !keepsTtl;
         int words = end - options.from;
-        call.propagation().begin(plain ? 2 + words : options.timed ? 6 + words : 5 + words);
+        call.propagation().begin(plain ? 2 + words : options.timed() ? 6 + words : 5 + words);
         call.propagation().arg(plain ? HSET : HSETEX);
         call.propagation().copyArg(1);
-        if (options.timed) {
+        if (options.timed()) {
             call.propagation().arg(PXAT);
-            call.propagation().integer(options.at);
-        } else if (options.keepTimes) {
+            call.propagation().integer(options.expireAt);
+        } else if (keepsTtl) {
             call.propagation().arg(KEEPTTL);
         }
         if (!plain) {

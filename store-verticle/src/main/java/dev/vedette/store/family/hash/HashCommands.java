@@ -180,17 +180,16 @@ public final class HashCommands {
             return 0;
         }
         long before = existing == null ? 0 : existing.size();
-        return setPairs(call, existing, 2, false).size() - before;
+        return setPairs(call, existing, 2, call.argc(), false).size() - before;
     }
 
     /**
-     * Sets the field-value pairs starting at argument {@code from}, creating the hash if needed. Returns the hash.
+     * Sets the field-value pairs in the arguments {@code [from, end)}, creating the hash if needed. Returns the hash.
      *
      * @param keepTimes whether existing fields keep their TTL
      */
-    static HashValue setPairs(Call call, @Nullable HashValue existing, int from, boolean keepTimes) {
+    static HashValue setPairs(Call call, @Nullable HashValue existing, int from, int end, boolean keepTimes) {
         Args args = call.args();
-        int end = args.count();
         HashValue hash = existing == null ? new HashValue() : existing;
         admit(call, hash, from, end);
         for (int i = from; i < end; i += 2) {
@@ -453,7 +452,7 @@ public final class HashCommands {
             ScanOptions.replyEmpty(call);
             return;
         }
-        ScanOptions options = ScanOptions.parse(call, 3);
+        ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.HASH);
         if (options == null) {
             return;
         }
@@ -464,8 +463,11 @@ public final class HashCommands {
                 cursor, options.count(), (fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
                     if (options.matches(fields, fieldOffset, fieldLength)) {
                         out.bulk(fields, fieldOffset, fieldLength);
-                        out.bulk(values, valueOffset, valueLength);
-                        replies[0] += 2;
+                        replies[0]++;
+                        if (options.withValues()) {
+                            out.bulk(values, valueOffset, valueLength);
+                            replies[0]++;
+                        }
                     }
                 });
         ScanOptions.close(call, mark, next, replies[0]);

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class DumpCommands {
 
     private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ABSTTL = "ABSTTL".getBytes(StandardCharsets.US_ASCII);
     private static final String COMPLEXITY = "O(N*M) for N elements of M bytes.";
 
@@ -166,7 +167,7 @@ public final class DumpCommands {
             if (replaces) {
                 call.modified(1, NotifyClass.GENERIC, "del");
                 call.propagation().begin(2);
-                call.propagation().arg(DEL);
+                call.propagation().arg(call.settings().lazyfreeLazyServerDel ? UNLINK : DEL);
                 call.propagation().copyArg(1);
             }
         } else {

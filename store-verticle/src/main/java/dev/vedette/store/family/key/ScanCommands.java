@@ -52,7 +52,7 @@ public final class ScanCommands {
         if (call.failed()) {
             return;
         }
-        ScanOptions options = ScanOptions.parse(call, 2, true);
+        ScanOptions options = ScanOptions.parse(call, 2, ScanOptions.Target.KEYS);
         if (options == null) {
             return;
         }

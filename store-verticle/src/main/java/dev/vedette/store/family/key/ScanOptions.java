@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *   SetValue set = call.read(1, SetValue.class);
  *   if (call.failed()) return;
  *   if (set == null) { ScanOptions.replyEmpty(call); return; }     // the options are not validated
- *   ScanOptions options = ScanOptions.parse(call, 3);
+ *   ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.SET);
  *   if (options == null) return;
  *   int mark = ScanOptions.open(call);
  *   ... write and count the elements that pass options.matches
@@ -28,6 +28,15 @@ public final class ScanOptions {
     private static final String INVALID_CURSOR = "ERR invalid cursor";
     private static final long COUNT_DEFAULT = 10;
 
+    /** The kind of collection that is scanned, which determines the options beyond MATCH and COUNT. */
+    public enum Target {
+        KEYS,
+        SET,
+        HASH,
+        SORTED_SET
+    }
+
+    private boolean namesOnly;
     private long count = COUNT_DEFAULT;
     private byte @Nullable [] pattern;
     private @Nullable String type;
@@ -67,29 +76,26 @@ public final class ScanOptions {
         return compared > 0 || compared == 0 && digit > Long.remainderUnsigned(-1, 10);
     }
 
-    /**
-     * Parses MATCH and COUNT starting at {@code firstArg}. Replies with an error and returns null if they are invalid.
-     */
-    public static @Nullable ScanOptions parse(Call call, int firstArg) {
-        return parse(call, firstArg, false);
-    }
-
-    /** Like {@link #parse(Call, int)}, but also accepts TYPE if {@code ofKeys} is set. */
-    static @Nullable ScanOptions parse(Call call, int firstArg, boolean ofKeys) {
+    /** Parses the options starting at {@code firstArg}. Replies with an error and returns null if they are invalid. */
+    public static @Nullable ScanOptions parse(Call call, int firstArg, Target target) {
         ScanOptions options = new ScanOptions();
         Args args = call.args();
-        for (int i = firstArg; i < args.count(); i += 2) {
-            if (i + 1 == args.count()) {
+        for (int i = firstArg; i < args.count(); i++) {
+            if (args.is(i, "novalues")) {
+                options.namesOnly(call, target == Target.HASH, "ERR NOVALUES option can only be used in HSCAN");
+            } else if (args.is(i, "noscores")) {
+                options.namesOnly(call, target == Target.SORTED_SET, "ERR NOSCORES option can only be used in ZSCAN");
+            } else if (i + 1 == args.count()) {
                 call.fail(Errors.SYNTAX);
             } else if (args.is(i, "count")) {
-                options.count = call.integerArg(i + 1);
+                options.count = call.integerArg(++i);
                 if (!call.failed() && options.count < 1) {
                     call.fail(Errors.SYNTAX);
                 }
             } else if (args.is(i, "match")) {
-                options.pattern = args.bytes(i + 1);
-            } else if (ofKeys && args.is(i, "type")) {
-                options.type = args.text(i + 1);
+                options.pattern = args.bytes(++i);
+            } else if (target == Target.KEYS && args.is(i, "type")) {
+                options.type = args.text(++i);
             } else {
                 call.fail(Errors.SYNTAX);
             }
@@ -101,6 +107,18 @@ public final class ScanOptions {
             options.pattern = null;
         }
         return options;
+    }
+
+    private void namesOnly(Call call, boolean allowed, String error) {
+        namesOnly = allowed;
+        if (!allowed) {
+            call.fail(error);
+        }
+    }
+
+    /** Returns false if NOVALUES or NOSCORES was given. */
+    public boolean withValues() {
+        return !namesOnly;
     }
 
     /** Returns the COUNT hint: the approximate number of elements to visit per call. */

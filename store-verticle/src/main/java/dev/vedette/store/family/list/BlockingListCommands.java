@@ -35,14 +35,14 @@ public final class BlockingListCommands {
                     .since("2.0.0")
                     .complexity("O(N) for N keys.")
                     .arity(-3)
-                    .flags(CommandFlag.WRITE, CommandFlag.NOSCRIPT, CommandFlag.BLOCKING)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
                     .runs(call -> popOrWait(call, Side.LEFT)),
             ListCommands.list("brpop", "Pops the tail of the first non-empty list, blocking until there is one.")
                     .since("2.0.0")
                     .complexity("O(N) for N keys.")
                     .arity(-3)
-                    .flags(CommandFlag.WRITE, CommandFlag.NOSCRIPT, CommandFlag.BLOCKING)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
                     .runs(call -> popOrWait(call, Side.RIGHT)),
             ListCommands.list(
@@ -50,7 +50,7 @@ public final class BlockingListCommands {
                     .since("6.2.0")
                     .complexity("O(1)")
                     .arity(6)
-                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.NOSCRIPT, CommandFlag.BLOCKING)
+                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.BLOCKING)
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))
                     .runs(BlockingListCommands::blmove),
             ListCommands.list(
@@ -59,7 +59,7 @@ public final class BlockingListCommands {
                     .since("2.2.0")
                     .complexity("O(1)")
                     .arity(4)
-                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.NOSCRIPT, CommandFlag.BLOCKING)
+                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.BLOCKING)
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))
                     .runs(BlockingListCommands::brpoplpush),
             ListCommands.list("blmpop", "Pops elements from the first non-empty list, blocking until there is one.")

@@ -377,7 +377,7 @@ public final class ListCommands {
         for (int i = 3; i < args.count(); i++) {
             boolean more = i + 1 < args.count();
             if (more && args.is(i, "rank")) {
-                rank = call.integerArg(++i);
+                rank = call.randomCountArg(++i);
                 if (!call.failed() && rank == 0) {
                     call.fail(
                             "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second ... or use"

@@ -14,11 +14,6 @@ final class NumberText {
 
     private NumberText() {}
 
-    /** Formats with 17 significant digits, enough to round-trip every double. */
-    static String of(double number) {
-        return of(number, PRECISION);
-    }
-
     /** Formats with {@code precision} significant digits and no trailing zeros. */
     static String of(double number, int precision) {
         if (Double.isNaN(number)) {

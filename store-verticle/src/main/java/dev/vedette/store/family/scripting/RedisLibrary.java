@@ -6,6 +6,7 @@ import dev.vedette.store.lua.Lua;
 import dev.vedette.store.lua.LuaBuffer;
 import dev.vedette.store.lua.LuaError;
 import dev.vedette.store.lua.LuaState;
+import dev.vedette.store.session.Doubles;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -150,7 +151,7 @@ final class RedisLibrary {
         }
         for (int i = 1; i <= count; i++) {
             byte[] argument = Lua.type(thread, i) == Lua.NUMBER
-                    ? NumberText.of(Lua.number(thread, i)).getBytes(StandardCharsets.ISO_8859_1)
+                    ? Doubles.text(Lua.number(thread, i)).getBytes(StandardCharsets.ISO_8859_1)
                     : Lua.bytes(thread, i);
             if (argument == null) {
                 return "Lua redis lib command arguments must be strings or integers";

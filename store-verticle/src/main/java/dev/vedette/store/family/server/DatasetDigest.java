@@ -163,7 +163,7 @@ final class DatasetDigest {
         while (ranked.next()) {
             java.util.Arrays.fill(one, (byte) 0);
             mix(one, ranked.array(), ranked.offset(), ranked.length());
-            mix(one, Doubles.text(ranked.score()).getBytes(StandardCharsets.US_ASCII));
+            mix(one, Doubles.general17(ranked.score()).getBytes(StandardCharsets.US_ASCII));
             add(to, one, 0, BYTES);
         }
     }

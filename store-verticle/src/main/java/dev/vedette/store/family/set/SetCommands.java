@@ -193,6 +193,7 @@ public final class SetCommands {
 
     private static final byte[] SREM = "SREM".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
     /**
      * As in Redis, SPOP chooses the encoding again if it removes at least this many times as many members as remain.
@@ -407,7 +408,7 @@ public final class SetCommands {
         replyMembers(call.out(), set);
         call.db().remove(key, 0, key.length);
         call.notifyOnly(1, NotifyClass.GENERIC, "del");
-        call.propagation().command(DEL, key);
+        call.propagation().command(call.settings().lazyfreeLazyServerDel ? UNLINK : DEL, key);
     }
 
     private static void popSome(Call call, SetValue set, int count) {
@@ -512,7 +513,7 @@ public final class SetCommands {
             ScanOptions.replyEmpty(call);
             return;
         }
-        ScanOptions options = ScanOptions.parse(call, 3);
+        ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.SET);
         if (options == null) {
             return;
         }

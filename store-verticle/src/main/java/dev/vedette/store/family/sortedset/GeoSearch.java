@@ -85,6 +85,7 @@ final class GeoSearch {
     private boolean fromPoint;
     private boolean byRadius;
     private boolean byBox;
+    private @Nullable GeoPolygon polygon;
     private double longitude;
     private double latitude;
     private double radius;
@@ -193,6 +194,23 @@ final class GeoSearch {
         }
     }
 
+    /** Parses a number of vertices and their coordinates. Returns the number of vertices read. */
+    private int readPolygon(int arg) {
+        long wanted = call.integerArg(arg, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid number of vertices");
+        if (!call.failed() && (wanted < 3 || wanted > (call.argc() - arg - 1) / 2)) {
+            call.fail("ERR GEOSEARCH BYPOLYGON must have at least 3 vertices");
+        }
+        List<GeoCommands.Point> vertices = new ArrayList<>();
+        while (vertices.size() < wanted && !call.failed()) {
+            GeoCommands.Point vertex = GeoCommands.pointArg(call, arg + 1 + 2 * vertices.size());
+            if (vertex != null) {
+                vertices.add(vertex);
+            }
+        }
+        polygon = new GeoPolygon(vertices);
+        return vertices.size();
+    }
+
     private void readOptions() {
         int arg = form.optionsArg;
         while (arg < call.argc() && !call.failed()) {
@@ -259,7 +277,11 @@ final class GeoSearch {
     /** Parses an option for the center or shape. Returns the number of arguments consumed, or 0. */
     private int readSearchOption(int arg, int left) {
         Args args = call.args();
-        if (left >= 1 && !fromPoint && args.is(arg, "frommember")) {
+        if (left >= 2 && !fromMember && !fromPoint && !byRadius && !byBox && args.is(arg, "bypolygon")) {
+            return 2 + 2 * readPolygon(arg + 1);
+        } else if (polygon != null) {
+            return 0;
+        } else if (left >= 1 && !fromPoint && args.is(arg, "frommember")) {
             fromMember = true;
             readMember(arg + 1);
             return 2;
@@ -283,10 +305,10 @@ final class GeoSearch {
         if (storeArg > 0 && (withDistance || withHash || withCoordinates)) {
             call.fail("ERR " + (form == Form.SEARCH_STORE ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
                     + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
-        } else if (form.isSearch() && !fromMember && !fromPoint) {
+        } else if (form.isSearch() && polygon == null && !fromMember && !fromPoint) {
             call.fail("ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for "
                     + call.args().text(0));
-        } else if (form.isSearch() && !byRadius && !byBox) {
+        } else if (form.isSearch() && polygon == null && !byRadius && !byBox) {
             call.fail("ERR exactly one of BYRADIUS and BYBOX can be specified for "
                     + call.args().text(0));
         } else if (any && count == 0) {
@@ -325,13 +347,18 @@ final class GeoSearch {
         if (source == null) {
             return places;
         }
-        GeoShape shape = byBox
-                ? new GeoShape.Box(longitude, latitude, width * metersOfUnit, height * metersOfUnit)
-                : new GeoShape.Circle(longitude, latitude, radius * metersOfUnit);
-        shape.search(source, (member, placeLongitude, placeLatitude, meters) -> {
+        GeoShape.MatchVisitor collector = (member, placeLongitude, placeLatitude, meters) -> {
             places.add(new Match(member, placeLongitude, placeLatitude, meters));
             return !any || places.size() < count;
-        });
+        };
+        if (polygon != null) {
+            polygon.search(source, collector);
+        } else if (byBox) {
+            new GeoShape.Box(longitude, latitude, width * metersOfUnit, height * metersOfUnit)
+                    .search(source, collector);
+        } else {
+            new GeoShape.Circle(longitude, latitude, radius * metersOfUnit).search(source, collector);
+        }
         return places;
     }
 
@@ -368,6 +395,9 @@ final class GeoSearch {
         SortedSetValue value = result.toValue(limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);
         call.storeOrRemove(storeArg, value, NotifyClass.ZSET, form.isSearch() ? "geosearchstore" : "georadiusstore");
         call.addChanges(Math.max(0, places.size() - 1));
+        if (polygon != null) {
+            ResultPropagation.propagate(call, storeArg, value);
+        }
         call.out().integer(places.size());
     }
 }

@@ -1,6 +1,7 @@
 package dev.vedette.store.family.sortedset;
 
 import dev.vedette.store.keyspace.value.SortedSetValue;
+import java.util.function.DoubleBinaryOperator;
 
 /**
  * A circle or a box on the earth's surface, with the search for the members inside it.
@@ -138,19 +139,28 @@ abstract sealed class GeoShape {
             if (last > 0 && cells.firstScore(i) == cells.firstScore(last)) {
                 continue;
             }
-            if (!search(set, cells.firstScore(i), cells.endScore(i), visitor)) {
+            if (!search(set, cells.firstScore(i), cells.endScore(i), this::distanceWithin, visitor)) {
                 return;
             }
             last = i;
         }
     }
 
-    private boolean search(SortedSetValue set, double firstScore, double endScore, MatchVisitor visitor) {
+    /**
+     * Visits the members of one cell for which {@code distanceWithin} does not return -1. Returns false if the visitor
+     * stopped the search.
+     */
+    static boolean search(
+            SortedSetValue set,
+            double firstScore,
+            double endScore,
+            DoubleBinaryOperator distanceWithin,
+            MatchVisitor visitor) {
         SortedSetValue.Ranked members = set.ranked(set.countBelow(firstScore, false), false);
         while (members.next() && members.score() < endScore) {
             double placeLongitude = GeoHash.longitude(members.score());
             double placeLatitude = GeoHash.latitude(members.score());
-            double meters = distanceWithin(placeLongitude, placeLatitude);
+            double meters = distanceWithin.applyAsDouble(placeLongitude, placeLatitude);
             if (meters != -1 && !visitor.place(members, placeLongitude, placeLatitude, meters)) {
                 return false;
             }

@@ -13,6 +13,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.value.ScoredMembers;
+import dev.vedette.store.keyspace.value.SortedSetValue;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -116,7 +117,19 @@ public final class SortedSetAlgebraCommands {
             double of(double score, double other) {
                 return other > score ? other : score;
             }
+        },
+        /** Sums the weights of the sets that hold the member, ignoring its scores. */
+        COUNT {
+            @Override
+            double of(double score, double other) {
+                return SUM.of(score, other);
+            }
         };
+
+        /** Returns the contribution of one set for a member with this score. */
+        double weighted(ScoreSource source, double score) {
+            return this == COUNT ? source.weight : source.weight * score;
+        }
 
         abstract double of(double score, double other);
 
@@ -125,6 +138,8 @@ public final class SortedSetAlgebraCommands {
                 return SUM;
             } else if (args.is(arg, "min")) {
                 return MIN;
+            } else if (args.is(arg, "count")) {
+                return COUNT;
             }
             return args.is(arg, "max") ? MAX : null;
         }
@@ -227,7 +242,7 @@ public final class SortedSetAlgebraCommands {
     private static void zunionstore(Call call) {
         Operands operands = new Operands(call, 2, Options.WEIGHTS);
         if (!call.failed()) {
-            SortedSetRangeCommands.store(call, union(operands), "zunionstore");
+            store(call, operands, union(operands), "zunionstore");
         }
     }
 
@@ -239,7 +254,7 @@ public final class SortedSetAlgebraCommands {
         for (ScoreSource source : sources) {
             ScoreSource.Cursor cursor = source.new Cursor();
             while (cursor.next()) {
-                double score = numberOrZero(source.weight * cursor.score());
+                double score = numberOrZero(operands.aggregate.weighted(source, cursor.score()));
                 byte[] element = result.find(cursor.array(), cursor.offset(), cursor.length());
                 if (element == null) {
                     result.add(cursor.array(), cursor.offset(), cursor.length(), score);
@@ -267,7 +282,7 @@ public final class SortedSetAlgebraCommands {
     private static void zinterstore(Call call) {
         Operands operands = new Operands(call, 2, Options.WEIGHTS);
         if (!call.failed()) {
-            SortedSetRangeCommands.store(call, intersection(operands), "zinterstore");
+            store(call, operands, intersection(operands), "zinterstore");
         }
     }
 
@@ -313,13 +328,13 @@ public final class SortedSetAlgebraCommands {
 
     /** Returns the aggregated score of a member of the first source, or NaN if another source lacks the member. */
     private static double commonScore(ScoreSource[] sources, ScoreSource.Cursor member, Aggregate aggregate) {
-        double score = numberOrZero(sources[0].weight * member.score());
+        double score = numberOrZero(aggregate.weighted(sources[0], member.score()));
         for (int i = 1; i < sources.length; i++) {
             double other = sources[i].score(member.array(), member.offset(), member.length());
             if (Double.isNaN(other)) {
                 return Double.NaN;
             }
-            score = aggregate.of(score, other * sources[i].weight);
+            score = aggregate.of(score, aggregate.weighted(sources[i], other));
         }
         return score;
     }
@@ -401,6 +416,13 @@ public final class SortedSetAlgebraCommands {
     }
 
     // ------------------------------------------------------------------ the reply
+
+    private static void store(Call call, Operands operands, ScoredMembers result, String event) {
+        SortedSetValue stored = SortedSetRangeCommands.store(call, result, event);
+        if (operands.aggregate == Aggregate.COUNT) {
+            ResultPropagation.propagate(call, 1, stored);
+        }
+    }
 
     private static void reply(Call call, Operands operands, ScoredMembers result) {
         ScoredReply reply = ScoredReply.begin(call.out(), result.size(), operands.withScores);

@@ -113,7 +113,7 @@ public final class SortedSetCommands {
                     .since("2.0.0")
                     .complexity("O(log(N))")
                     .group("sorted-set")
-                    .arity(3)
+                    .arity(-3)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .acl(AclCategory.SORTEDSET)
                     .keys(at(1, READ))
@@ -122,7 +122,7 @@ public final class SortedSetCommands {
                     .since("2.0.0")
                     .complexity("O(log(N))")
                     .group("sorted-set")
-                    .arity(3)
+                    .arity(-3)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .acl(AclCategory.SORTEDSET)
                     .keys(at(1, READ))
@@ -172,7 +172,7 @@ public final class SortedSetCommands {
                     .complexity("O(log(N)) for a set of N members.")
                     .group("sorted-set")
                     .arity(-3)
-                    .flags(CommandFlag.WRITE, CommandFlag.NOSCRIPT, CommandFlag.BLOCKING, CommandFlag.FAST)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.FAST)
                     .acl(AclCategory.SORTEDSET)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
                     .runs(SortedSetPops::bzpopmin),
@@ -183,7 +183,7 @@ public final class SortedSetCommands {
                     .complexity("O(log(N)) for a set of N members.")
                     .group("sorted-set")
                     .arity(-3)
-                    .flags(CommandFlag.WRITE, CommandFlag.NOSCRIPT, CommandFlag.BLOCKING, CommandFlag.FAST)
+                    .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.FAST)
                     .acl(AclCategory.SORTEDSET)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
                     .runs(SortedSetPops::bzpopmax),
@@ -410,16 +410,31 @@ public final class SortedSetCommands {
     }
 
     private static void replyRank(Call call, boolean fromHighest) {
+        Args args = call.args();
+        boolean withScore = call.argc() > 3;
+        if (call.argc() > 4 || withScore && !args.is(3, "withscore")) {
+            call.fail(call.argc() > 4 ? Errors.arity(call.command().fullName()) : Errors.SYNTAX);
+            return;
+        }
         SortedSetValue set = call.read(1, SortedSetValue.class);
         if (call.failed()) {
             return;
         }
-        Args args = call.args();
         int rank = set == null ? -1 : set.rank(args.array(2), args.offset(2), args.length(2));
         if (set == null || rank < 0) {
-            call.out().nil();
-        } else {
-            call.out().integer(fromHighest ? set.size() - 1 - rank : rank);
+            if (withScore) {
+                call.out().nilArray();
+            } else {
+                call.out().nil();
+            }
+            return;
+        }
+        if (withScore) {
+            call.out().array(2);
+        }
+        call.out().integer(fromHighest ? set.size() - 1 - rank : rank);
+        if (withScore) {
+            call.out().dbl(set.score(args.array(2), args.offset(2), args.length(2)));
         }
     }
 
@@ -553,7 +568,7 @@ public final class SortedSetCommands {
             ScanOptions.replyEmpty(call);
             return;
         }
-        ScanOptions options = ScanOptions.parse(call, 3);
+        ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.SORTED_SET);
         if (options == null) {
             return;
         }
@@ -562,9 +577,12 @@ public final class SortedSetCommands {
         long next = set.scan(cursor, options.count(), (array, offset, length, score) -> {
             if (options.matches(array, offset, length)) {
                 call.out().bulk(array, offset, length);
-                // The score is a bulk string even in RESP3.
-                call.out().bulk(Doubles.text(score));
-                replies[0] += 2;
+                replies[0]++;
+                if (options.withValues()) {
+                    // The score is a bulk string even in RESP3.
+                    call.out().bulk(Doubles.text(score));
+                    replies[0]++;
+                }
             }
         });
         ScanOptions.close(call, mark, next, replies[0]);

@@ -303,11 +303,12 @@ public final class SortedSetRangeCommands {
     }
 
     /** Stores the result at the first key and replies with its size. */
-    static void store(Call call, ScoredMembers result, String event) {
+    static SortedSetValue store(Call call, ScoredMembers result, String event) {
         Settings limits = call.settings();
         SortedSetValue value = result.toValue(limits.zsetMaxListpackEntries, limits.zsetMaxListpackValue);
         call.storeOrRemove(1, value, NotifyClass.ZSET, event);
         call.out().integer(value.size());
+        return value;
     }
 
     // ------------------------------------------------------------------ removing

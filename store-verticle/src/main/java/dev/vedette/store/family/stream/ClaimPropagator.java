@@ -1,10 +1,11 @@
 package dev.vedette.store.family.stream;
 
+import static dev.vedette.store.family.stream.EntryReplies.word;
+
 import dev.vedette.store.command.Call;
 import dev.vedette.store.keyspace.value.StreamConsumer;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Propagates a consumer group's deliveries to replicas and the AOF: each pending entry's owner, delivery time and
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 final class ClaimPropagator {
 
     private static final byte[] XCLAIM = word("XCLAIM");
+    private static final byte[] XACK = word("XACK");
     private static final byte[] XGROUP = word("XGROUP");
     private static final byte[] SETID = word("SETID");
     private static final byte[] CREATECONSUMER = word("CREATECONSUMER");
@@ -34,10 +36,6 @@ final class ClaimPropagator {
         this.call = call;
         this.key = key;
         this.group = group;
-    }
-
-    private static byte[] word(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Propagates the state of the pending entry at position {@code place} as an XCLAIM. */
@@ -63,7 +61,12 @@ final class ClaimPropagator {
         call.propagation().arg(EntryReplies.word(group.lastId()));
     }
 
-    /** Propagates the group's last delivered ID as XGROUP SETID. Used when no XCLAIM carries it. */
+    /** Propagates the removal of a pending entry. */
+    void removed(StreamId id) {
+        call.propagation().command(XACK, key, group.name(), word(id));
+    }
+
+    /** Propagates the group's last delivered ID and its entries-read counter, which XCLAIM does not carry. */
     void lastId() {
         call.propagation().begin(SETID_WORDS);
         call.propagation().arg(XGROUP);

@@ -75,7 +75,7 @@ public final class StreamClaims {
             call.out().integer(0);
             return;
         }
-        StreamId[] ids = StreamCommands.ids(call, 3);
+        StreamId[] ids = StreamCommands.ids(call, 3, call.argc());
         if (ids == null) {
             return;
         }
@@ -98,7 +98,7 @@ public final class StreamClaims {
         return Objects.requireNonNull(stream.group(call.bytes(2)));
     }
 
-    private static void failNoGroup(Call call) {
+    static void failNoGroup(Call call) {
         call.fail("NOGROUP No such key '" + call.args().latin(1) + "' or consumer group '"
                 + call.args().latin(2) + "'");
     }
@@ -153,6 +153,25 @@ public final class StreamClaims {
         out.closeArray(mark, shown);
     }
 
+    /** Returns the name of a pending entry's consumer, which is empty for a released entry. */
+    static byte[] ownerName(StreamGroup group, long place) {
+        StreamConsumer owner = group.owner(place);
+        return owner == null ? new byte[0] : owner.name();
+    }
+
+    /** Returns whether a pending entry may be claimed: it is released, or has been idle for the minimum time. */
+    static boolean isClaimable(StreamGroup group, long place, long idleMinMillis, long nowMillis) {
+        return idleMinMillis == 0
+                || group.isReleased(place)
+                || nowMillis - group.deliveredAtMillis(place) >= idleMinMillis;
+    }
+
+    /** Returns a pending entry's delivery count after one more delivery. The maximum, set by XNACK FATAL, is kept. */
+    static long nextDeliveries(StreamGroup group, long place) {
+        long deliveries = group.deliveries(place);
+        return deliveries == Long.MAX_VALUE ? deliveries : deliveries + 1;
+    }
+
     /** The filter arguments of the extended form of XPENDING. */
     @SuppressWarnings("ArrayRecordComponent") // Lives for one call and is never compared.
     private record PendingRange(StreamId start, StreamId end, long count, long idleMin, byte @Nullable [] consumer) {
@@ -196,11 +215,12 @@ public final class StreamClaims {
             long place = only == null ? group.pendingFrom(start) : group.pendingFrom(only, start);
             while (place >= 0 && shown < count && group.pendingId(place).compareTo(end) <= 0) {
                 long idle = call.nowMillis() - group.deliveredAtMillis(place);
-                if (idleMin == 0 || idle >= idleMin) {
+                boolean released = group.isReleased(place);
+                if (idleMin == 0 || idle >= idleMin || released) {
                     out.array(4);
                     EntryReplies.id(out, group.pendingId(place));
-                    out.bulk(Objects.requireNonNull(group.owner(place)).name());
-                    out.integer(Math.max(0, idle));
+                    out.bulk(ownerName(group, place));
+                    out.integer(released ? -1 : Math.max(0, idle));
                     out.integer(group.deliveries(place));
                     shown++;
                 }
@@ -293,7 +313,8 @@ public final class StreamClaims {
         private final StreamGroup group;
         private final ClaimPropagator claims;
         private final boolean justId;
-        private @Nullable StreamConsumer consumer;
+        private final StreamConsumer consumer;
+        private final boolean created;
 
         Claim(Call call, StreamGroup group, boolean justId) {
             this.call = call;
@@ -301,6 +322,19 @@ public final class StreamClaims {
             this.group = group;
             this.justId = justId;
             this.claims = new ClaimPropagator(call, call.bytes(1), group);
+            StreamConsumer known = group.consumer(call.bytes(3));
+            this.created = known == null;
+            this.consumer = known != null
+                    ? known
+                    : StreamGroupCommands.createConsumer(call, call.bytes(1), group, call.bytes(3));
+            consumer.seen(call.nowMillis());
+        }
+
+        /** Propagates a new consumer that no XCLAIM has created on the replicas. */
+        void finish() {
+            if (created && consumer.pending() == 0) {
+                claims.consumer(consumer.name());
+            }
         }
 
         void run(ClaimOptions options) {
@@ -313,20 +347,22 @@ public final class StreamClaims {
             long deliveredAt = requested < 0 || requested > now ? now : requested;
             int mark = call.out().open();
             int claimed = 0;
-            boolean propagated = false;
             for (int arg = 5; arg < options.endOfIds; arg++) {
                 StreamId id = Objects.requireNonNull(IdArgs.exactOrNull(call.args(), arg));
-                long before = call.changes();
                 if (claim(id, options, deliveredAt)) {
                     claimed++;
                 }
-                propagated |= call.changes() != before;
             }
-            if (advanced && !propagated) {
+            if (advanced && claimed == 0) {
                 claims.lastId();
                 call.addChanges(1);
             }
             call.out().closeArray(mark, claimed);
+            finish();
+            if (claimed > 0 && deliveredAt < now) {
+                // A backdated entry becomes claimable sooner than blocked readers expect.
+                call.wake(1);
+            }
         }
 
         private boolean claim(StreamId id, ClaimOptions options, long deliveredAt) {
@@ -342,14 +378,14 @@ public final class StreamClaims {
                     return false;
                 }
                 place = group.addPending(id, call.nowMillis(), 1);
-            } else if (options.idleMin > 0 && call.nowMillis() - group.deliveredAtMillis(place) < options.idleMin) {
+            } else if (!isClaimable(group, place, options.idleMin, call.nowMillis())) {
                 return false;
             }
             long deliveries = group.deliveries(place);
             if (options.deliveries >= 0) {
                 deliveries = options.deliveries;
             } else if (!justId) {
-                deliveries++;
+                deliveries = nextDeliveries(group, place);
             }
             take(id, place, deliveredAt, deliveries);
             return true;
@@ -357,15 +393,15 @@ public final class StreamClaims {
 
         /** Removes a pending entry whose stream entry has been deleted. */
         void drop(StreamId id, long place) {
-            claims.claim(id, place);
+            claims.removed(id);
             call.addChanges(1);
             group.removePending(place);
         }
 
         void take(StreamId id, long place, long deliveredAt, long deliveries) {
-            StreamConsumer taker = consumer();
+            consumer.active(call.nowMillis());
             group.deliver(place, deliveredAt, deliveries);
-            group.assign(place, taker);
+            group.assign(place, consumer);
             if (justId) {
                 EntryReplies.id(call.out(), id);
             } else {
@@ -377,19 +413,6 @@ public final class StreamClaims {
             }
             claims.claim(id, place);
             call.addChanges(1);
-        }
-
-        private StreamConsumer consumer() {
-            StreamConsumer known = consumer;
-            if (known == null) {
-                known = group.consumer(call.bytes(3));
-                if (known == null) {
-                    known = StreamGroupCommands.createConsumer(call, call.bytes(1), group, call.bytes(3));
-                }
-                known.seen(call.nowMillis());
-                consumer = known;
-            }
-            return known;
         }
     }
 
@@ -448,13 +471,15 @@ public final class StreamClaims {
                 place = group.pendingFrom(id);
                 continue;
             }
-            if (idleMin == 0 || call.nowMillis() - group.deliveredAtMillis(place) >= idleMin) {
-                claim.take(id, place, call.nowMillis(), group.deliveries(place) + (justId ? 0 : 1));
+            if (isClaimable(group, place, idleMin, call.nowMillis())) {
+                claim.take(
+                        id, place, call.nowMillis(), justId ? group.deliveries(place) : nextDeliveries(group, place));
                 claimed++;
                 left--;
             }
             place = group.nextPending(place);
         }
+        claim.finish();
         out.closeArray(mark, claimed);
         out.insertBulk(mark, EntryReplies.word(place < 0 ? StreamId.MIN : group.pendingId(place)));
         out.array(deleted.size());

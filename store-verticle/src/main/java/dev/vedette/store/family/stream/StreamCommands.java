@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamCommands {
 
     private static final byte[] EQUALS = {'='};
+    private static final byte[] XADD = EntryReplies.word("XADD");
     private static final String PER_ENTRY_RETURNED = "O(N) for N entries returned.";
 
     public static final List<Command> FAMILY = List.of(
@@ -105,7 +106,12 @@ public final class StreamCommands {
             call.out().nil();
             return;
         }
-        StreamValue stream = present == null ? new StreamValue() : present;
+        StreamValue stream = present == null ? IdempotencyCommands.newStream(call) : present;
+        int idempotencyArg = trimming.idempotencyArg();
+        IdempotentMessage message = idempotencyArg == 0 ? null : new IdempotentMessage(call, idempotencyArg, first);
+        if (message != null && message.replyIfDuplicate(stream, wanted != null)) {
+            return;
+        }
         StreamId id = idFor(call, stream, wanted);
         if (id == null) {
             return;
@@ -120,13 +126,36 @@ public final class StreamCommands {
         }
         stream.add(
                 id, words(call.args()), first, words / 2, settings.streamNodeMaxBytes, settings.streamNodeMaxEntries);
+        if (message != null) {
+            message.record(stream, id);
+        }
         EntryReplies.id(call.out(), id);
         call.modified(1, NotifyClass.STREAM, "xadd");
         if (trimming.apply(stream) > 0) {
             call.notifyOnly(1, NotifyClass.STREAM, "xtrim");
         }
-        propagate(call, trimming, stream, wanted == null || !wanted.isSequenceGiven() ? id : null);
+        if (trimming.hasNewerOptions()) {
+            propagateInSteps(call, trimming, id, message);
+        } else {
+            propagate(call, trimming, stream, wanted == null || !wanted.isSequenceGiven() ? id : null);
+        }
         call.wake(1);
+    }
+
+    /** Propagates XADD without options, then the idempotency record, then the trimming, which may remove the entry. */
+    private static void propagateInSteps(
+            Call call, Trimming trimming, StreamId id, @Nullable IdempotentMessage message) {
+        call.propagation().begin(2 + call.argc() - trimming.end());
+        call.propagation().arg(XADD);
+        call.propagation().copyArg(1);
+        call.propagation().arg(EntryReplies.word(id));
+        for (int i = trimming.end() + 1; i < call.argc(); i++) {
+            call.propagation().copyArg(i);
+        }
+        if (message != null) {
+            message.propagate(id);
+        }
+        trimming.propagateEffect();
     }
 
     private static @Nullable StreamId idFor(Call call, StreamValue stream, IdArgs.@Nullable RequestedId wanted) {
@@ -247,7 +276,7 @@ public final class StreamCommands {
             call.out().integer(0);
             return;
         }
-        StreamId[] ids = ids(call, 2);
+        StreamId[] ids = ids(call, 2, call.argc());
         if (ids == null) {
             return;
         }
@@ -264,9 +293,9 @@ public final class StreamCommands {
         call.out().integer(deleted);
     }
 
-    /** Parses all arguments from {@code first} on as IDs. Replies with an error and returns null if one is invalid. */
-    static StreamId @Nullable [] ids(Call call, int first) {
-        StreamId[] ids = new StreamId[call.argc() - first];
+    /** Parses the arguments in {@code [first, end)} as IDs. Replies with an error and returns null if one is invalid. */
+    static StreamId @Nullable [] ids(Call call, int first, int end) {
+        StreamId[] ids = new StreamId[end - first];
         for (int i = 0; i < ids.length; i++) {
             StreamId id = IdArgs.exact(call, first + i);
             if (id == null) {
@@ -290,7 +319,11 @@ public final class StreamCommands {
         if (stream != null && removed > 0) {
             call.modified(1, NotifyClass.STREAM, "xtrim");
             call.addChanges(removed - 1);
-            propagate(call, trimming, stream, null);
+            if (trimming.hasNewerOptions()) {
+                trimming.propagateEffect();
+            } else {
+                propagate(call, trimming, stream, null);
+            }
         }
         call.out().integer(removed);
     }
@@ -337,6 +370,11 @@ public final class StreamCommands {
     }
 
     private static void setId(Call call, StreamValue stream, StreamId id, long entriesAdded, StreamId maxDeleted) {
+        // A Redis 7.0 master allows this.
+        if (id.compareTo(stream.maxDeletedId()) < 0 && !call.fromMaster()) {
+            call.fail("ERR The ID specified in XSETID is smaller than current max_deleted_entry_id");
+            return;
+        }
         if (stream.size() > 0 && id.compareTo(stream.lastEntryId()) < 0) {
             call.fail("ERR The ID specified in XSETID is smaller than the target stream top item");
             return;

@@ -91,6 +91,7 @@ public final class StreamGroupCommands {
     /** The options of CREATE and SETID. */
     private static final class Options {
         boolean makeStream;
+        int entriesReadArg;
         long entriesRead = StreamGroup.UNKNOWN;
     }
 
@@ -103,6 +104,7 @@ public final class StreamGroupCommands {
                 options.makeStream = true;
                 i++;
             } else if (i + 1 < args.count() && args.is(i, "entriesread")) {
+                options.entriesReadArg = i + 1;
                 options.entriesRead = call.integerArg(i + 1);
                 if (!call.failed() && options.entriesRead < StreamGroup.UNKNOWN) {
                     call.fail("ERR value for ENTRIESREAD must be positive or -1");
@@ -165,16 +167,38 @@ public final class StreamGroupCommands {
             return;
         }
         if (stream == null) {
-            stream = new StreamValue();
+            stream = IdempotencyCommands.newStream(call);
             call.put(2, stream);
             call.touched(2);
         }
-        if (stream.createGroup(call.bytes(3), last, options.entriesRead) == null) {
+        if (stream.createGroup(call.bytes(3), last, entriesRead(call, stream, options)) == null) {
             call.fail("BUSYGROUP Consumer Group name already exists");
             return;
         }
         call.out().ok();
         changed(call, "xgroup-create");
+        propagateEntriesRead(call, stream, options);
+    }
+
+    /** Returns ENTRIESREAD, capped at the number of entries ever added. A master's value is taken as it is. */
+    private static long entriesRead(Call call, StreamValue stream, Options options) {
+        return call.fromMaster() ? options.entriesRead : Math.min(options.entriesRead, stream.entriesAdded());
+    }
+
+    /** Propagates the command with the capped ENTRIESREAD, because only some servers cap it themselves. */
+    private static void propagateEntriesRead(Call call, StreamValue stream, Options options) {
+        long capped = entriesRead(call, stream, options);
+        if (capped == options.entriesRead) {
+            return;
+        }
+        call.propagation().begin(call.argc());
+        for (int i = 0; i < call.argc(); i++) {
+            if (i == options.entriesReadArg) {
+                call.propagation().integer(capped);
+            } else {
+                call.propagation().copyArg(i);
+            }
+        }
     }
 
     /** Records a group change and publishes its event. Group changes do not trigger WATCH. */
@@ -201,9 +225,10 @@ public final class StreamGroupCommands {
         if (last == null) {
             return;
         }
-        group.setLast(last, options.entriesRead);
+        group.setLast(last, entriesRead(call, stream, options));
         call.out().ok();
         changed(call, "xgroup-setid");
+        propagateEntriesRead(call, stream, options);
     }
 
     private static void destroy(Call call) {

@@ -14,10 +14,10 @@ import dev.vedette.store.keyspace.value.StreamConsumer;
 import dev.vedette.store.keyspace.value.StreamCursor;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
+import dev.vedette.store.keyspace.value.StreamIdempotency;
 import dev.vedette.store.keyspace.value.StreamValue;
 import dev.vedette.store.session.Replies;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** XINFO: reports on a stream, its groups and their consumers. */
@@ -25,7 +25,7 @@ public final class StreamInfo {
 
     private static final long SHOWN_COUNT = 10;
 
-    public static final List<Command> FAMILY = List.of(Command.command(
+    private static final List<Command> ALL_OF_XINFO = List.of(Command.command(
                     "xinfo", "Inspects streams, groups and consumers. See the subcommands.")
             .since("5.0.0")
             .complexity("Depends on the subcommand.")
@@ -49,6 +49,15 @@ public final class StreamInfo {
                                     "    Describe the stream.")
                             .group("stream")
                             .acl(AclCategory.STREAM)));
+
+    public static final List<Command> FAMILY = java.util.stream.Stream.of(
+                    ALL_OF_XINFO,
+                    StreamDeletions.FAMILY,
+                    StreamReleases.FAMILY,
+                    IdempotencyCommands.FAMILY,
+                    dev.vedette.store.family.string.ComparisonCommands.FAMILY)
+            .flatMap(List::stream)
+            .toList();
 
     private StreamInfo() {}
 
@@ -96,7 +105,7 @@ public final class StreamInfo {
         Args args = call.args();
         int argc = call.argc();
         if (argc == 3) {
-            replyShort(call.out(), stream);
+            replyShort(call, stream);
             return;
         }
         if (argc != 4 && argc != 6 || !args.is(3, "full") || argc == 6 && !args.is(4, "count")) {
@@ -105,11 +114,12 @@ public final class StreamInfo {
         }
         long count = argc == 6 ? call.integerArg(5) : SHOWN_COUNT;
         if (!call.failed()) {
-            replyFull(call.out(), stream, count < 0 ? SHOWN_COUNT : count);
+            replyFull(call, stream, count < 0 ? SHOWN_COUNT : count);
         }
     }
 
-    private static void replyHead(Replies out, StreamValue stream) {
+    private static void replyHead(Call call, StreamValue stream) {
+        Replies out = call.out();
         named(out, "length", stream.size());
         named(out, "radix-tree-keys", stream.blockCount());
         named(out, "radix-tree-nodes", stream.radixTreeNodes());
@@ -117,11 +127,20 @@ public final class StreamInfo {
         named(out, "max-deleted-entry-id", stream.maxDeletedId());
         named(out, "entries-added", stream.entriesAdded());
         named(out, "recorded-first-entry-id", stream.firstId());
+        StreamIdempotency state = stream.idempotency();
+        boolean unset = state.durationSeconds() == 0;
+        named(out, "idmp-duration", unset ? call.settings().streamIdmpDurationSeconds : state.durationSeconds());
+        named(out, "idmp-maxsize", unset ? call.settings().streamIdmpMaxSize : state.maxSize());
+        named(out, "pids-tracked", state.liveProducers(call.nowMillis()));
+        named(out, "iids-tracked", state.liveRecords(call.nowMillis()));
+        named(out, "iids-added", state.added());
+        named(out, "iids-duplicates", state.duplicates());
     }
 
-    private static void replyShort(Replies out, StreamValue stream) {
-        out.map(10);
-        replyHead(out, stream);
+    private static void replyShort(Call call, StreamValue stream) {
+        Replies out = call.out();
+        out.map(16);
+        replyHead(call, stream);
         named(out, "groups", stream.groups().size());
         out.bulk("first-entry");
         replyOne(out, stream.cursor(StreamId.MIN, StreamId.MAX, false));
@@ -137,9 +156,10 @@ public final class StreamInfo {
         }
     }
 
-    private static void replyFull(Replies out, StreamValue stream, long count) {
-        out.map(9);
-        replyHead(out, stream);
+    private static void replyFull(Call call, StreamValue stream, long count) {
+        Replies out = call.out();
+        out.map(15);
+        replyHead(call, stream);
         out.bulk("entries");
         EntryReplies.entries(out, stream.cursor(StreamId.MIN, StreamId.MAX, false), count);
         out.bulk("groups");
@@ -150,11 +170,12 @@ public final class StreamInfo {
     }
 
     private static void replyGroup(Replies out, StreamValue stream, StreamGroup group, long count) {
-        out.map(7);
+        out.map(8);
         out.bulk("name");
         out.bulk(group.name());
         replyProgress(out, stream, group);
         named(out, "pel-count", group.pending());
+        named(out, "nacked-count", group.released());
         out.bulk("pending");
         int mark = out.open();
         int shown = 0;
@@ -163,7 +184,7 @@ public final class StreamInfo {
                 place = group.nextPending(place)) {
             out.array(4);
             EntryReplies.id(out, group.pendingId(place));
-            out.bulk(Objects.requireNonNull(group.owner(place)).name());
+            out.bulk(StreamClaims.ownerName(group, place));
             out.integer(group.deliveredAtMillis(place));
             out.integer(group.deliveries(place));
             shown++;
@@ -183,10 +204,11 @@ public final class StreamInfo {
     }
 
     private static void replyConsumer(Replies out, StreamGroup group, StreamConsumer consumer, long count) {
-        out.map(4);
+        out.map(5);
         out.bulk("name");
         out.bulk(consumer.name());
         named(out, "seen-time", consumer.seenAtMillis());
+        named(out, "active-time", consumer.activeAtMillis());
         named(out, "pel-count", consumer.pending());
         out.bulk("pending");
         int mark = out.open();
@@ -236,11 +258,13 @@ public final class StreamInfo {
         Replies out = call.out();
         out.array(group.consumers().size());
         for (StreamConsumer consumer : group.consumers()) {
-            out.map(3);
+            out.map(4);
             out.bulk("name");
             out.bulk(consumer.name());
             named(out, "pending", consumer.pending());
             named(out, "idle", Math.max(0, call.nowMillis() - consumer.seenAtMillis()));
+            long activeAt = consumer.activeAtMillis();
+            named(out, "inactive", activeAt == StreamConsumer.NEVER ? -1 : Math.max(0, call.nowMillis() - activeAt));
         }
     }
 }

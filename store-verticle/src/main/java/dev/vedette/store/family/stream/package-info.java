@@ -1,11 +1,10 @@
 /**
- * Stream commands: entries in {@link dev.vedette.store.family.stream.StreamCommands}, XREAD and XREADGROUP in {@link
- * dev.vedette.store.family.stream.StreamReads}, consumer groups in {@link
- * dev.vedette.store.family.stream.StreamGroupCommands}, pending entries in {@link
- * dev.vedette.store.family.stream.StreamClaims} and XINFO in {@link dev.vedette.store.family.stream.StreamInfo}.
+ * Stream commands: entries in {@code StreamCommands} and {@code StreamDeletions}, XREAD and XREADGROUP in {@code
+ * StreamReads}, consumer groups in {@code StreamGroupCommands}, pending entries in {@code StreamClaims} and {@code
+ * StreamReleases}, deduplication in {@code IdempotencyCommands} and XINFO in {@code StreamInfo}.
  *
  * <p>Propagated commands carry explicit IDs, times and owners, so that replay does not depend on a replica's clock or
- * settings.
+ * settings. They are commands of Redis 7.0, except for XNACK, XCFGSET and XIDMPRECORD, whose effects it cannot hold.
  *
  * <p>Input: a {@link dev.vedette.store.command.Call}. Output: one reply, and the changes reported to the call. Runs on
  * the store verticle's event loop.

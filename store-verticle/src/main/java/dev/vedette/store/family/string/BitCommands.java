@@ -21,7 +21,6 @@ import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.syntax.Decimals;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Bitmap commands: SETBIT, GETBIT, BITCOUNT, BITPOS, BITOP and BITFIELD. */
 public final class BitCommands {
@@ -30,13 +29,6 @@ public final class BitCommands {
     private static final String BIT_ERROR = "ERR bit is not an integer or out of range";
     private static final String LINEAR = "O(N) for N bytes scanned.";
     private static final String PER_OPERATION = "O(1) per operation.";
-
-    private enum Operator {
-        AND,
-        OR,
-        XOR,
-        NOT
-    }
 
     public static final List<Command> FAMILY = List.of(
             command("setbit", "Sets or clears one bit of a string and returns its previous value.")
@@ -73,7 +65,7 @@ public final class BitCommands {
                     .group("bitmap")
                     .keys(at(1, READ))
                     .runs(BitCommands::bitpos),
-            command("bitop", "Combines strings with AND, OR, XOR or NOT and stores the result.")
+            command("bitop", "Combines strings with a bitwise operator and stores the result.")
                     .since("2.6.0")
                     .complexity("O(N) for N bytes in all source strings.")
                     .arity(-4)
@@ -194,38 +186,25 @@ public final class BitCommands {
     // ------------------------------------------------------------------ ranges
 
     private static void bitcount(Call call) {
-        Object entry = call.readString(1);
+        int argc = call.argc();
+        if (argc > 5) {
+            call.fail(Errors.SYNTAX);
+            return;
+        }
+        long start = argc > 2 ? call.integerArg(2) : 0;
+        long last = argc > 3 && !call.failed() ? call.integerArg(3) : -1;
+        int unit = argc > 4 && !call.failed() ? unitArg(call, 4) : 8;
+        Object entry = call.failed() ? null : call.readString(1);
         if (call.failed()) {
             return;
         }
-        int argc = call.argc();
-        if (entry == null) {
+        if (entry == null || start < 0 && last < 0 && start > last) {
             call.out().integer(0);
             return;
         }
         long bits = 8L * Entries.stringLength(entry);
-        if (argc == 2) {
-            call.out().integer(Bits.count(array(entry), offset(entry), 0, bits));
-            return;
-        }
-        if (argc != 4 && argc != 5) {
-            call.fail(Errors.SYNTAX);
-            return;
-        }
-        long start = call.integerArg(2);
-        long last = call.failed() ? 0 : call.integerArg(3);
-        if (call.failed()) {
-            return;
-        }
-        if (start < 0 && last < 0 && start > last) {
-            call.out().integer(0);
-            return;
-        }
-        int unit = argc == 5 ? unitArg(call, 4) : 8;
-        if (!call.failed()) {
-            long first = firstBit(start, bits, unit);
-            call.out().integer(Bits.count(array(entry), offset(entry), first, endBit(last, bits, unit)));
-        }
+        long first = firstBit(start, bits, unit);
+        call.out().integer(Bits.count(array(entry), offset(entry), first, endBit(last, bits, unit)));
     }
 
     /** Parses BIT or BYTE and returns the size of that unit in bits. */
@@ -261,31 +240,28 @@ public final class BitCommands {
             call.fail("ERR The bit argument must be 1 or 0.");
             return;
         }
-        Object entry = call.readString(1);
-        if (call.failed()) {
-            return;
-        }
-        if (entry == null) {
-            call.out().integer(value == 1 ? -1 : 0);
-            return;
-        }
         if (call.argc() > 6) {
             call.fail(Errors.SYNTAX);
             return;
         }
-        bitpos(call, entry, value == 1);
+        bitpos(call, value == 1);
     }
 
-    private static void bitpos(Call call, Object entry, boolean one) {
+    private static void bitpos(Call call, boolean one) {
         int argc = call.argc();
-        long bits = 8L * Entries.stringLength(entry);
         long start = argc > 3 ? call.integerArg(3) : 0;
         int unit = argc == 6 && !call.failed() ? unitArg(call, 5) : 8;
         boolean endGiven = argc > 4;
         long last = endGiven && !call.failed() ? call.integerArg(4) : -1;
+        Object entry = call.failed() ? null : call.readString(1);
         if (call.failed()) {
             return;
         }
+        if (entry == null) {
+            call.out().integer(one ? -1 : 0);
+            return;
+        }
+        long bits = 8L * Entries.stringLength(entry);
         long first = firstBit(start, bits, unit);
         long end = bits == 0 ? 0 : endBit(last, bits, unit);
         long found = Bits.find(array(entry), offset(entry), first, end, one);
@@ -297,13 +273,17 @@ public final class BitCommands {
     // ------------------------------------------------------------------ BITOP
 
     private static void bitop(Call call) {
-        Operator operator = operatorArg(call);
+        BitOperator operator = BitOperator.of(call.args(), 1);
         if (operator == null) {
             call.fail(Errors.SYNTAX);
             return;
         }
-        if (operator == Operator.NOT && call.argc() != 4) {
+        if (operator == BitOperator.NOT && call.argc() != 4) {
             call.fail("ERR BITOP NOT must be called with a single source key.");
+            return;
+        }
+        if (operator.needsTwoSources() && call.argc() == 4) {
+            call.fail("ERR BITOP " + operator + " must be called with at least two source keys.");
             return;
         }
         int count = call.argc() - 3;
@@ -319,61 +299,18 @@ public final class BitCommands {
         }
         if (length > 0) {
             Args args = call.args();
-            byte[] result = combine(operator, sources, length);
+            byte[] result = operator.apply(sources, length);
             call.db().setRawString(args.array(2), args.offset(2), args.length(2), result, -1);
             call.modified(2, NotifyClass.STRING, "set");
+            if (!operator.isPortable()) {
+                StringCommands.propagateSet(call, 2, result, -1, false);
+            }
         } else if (call.remove(2)) {
             call.modified(2, NotifyClass.GENERIC, "del");
+            if (!operator.isPortable()) {
+                call.propagation().command(StringCommands.DEL, call.bytes(2));
+            }
         }
         call.out().integer(length);
-    }
-
-    private static @Nullable Operator operatorArg(Call call) {
-        for (Operator operator : Operator.values()) {
-            if (call.args().is(1, operator.name().toLowerCase(java.util.Locale.ROOT))) {
-                return operator;
-            }
-        }
-        return null;
-    }
-
-    private static byte[] combine(Operator operator, byte[][] sources, int length) {
-        byte[] result = new byte[length];
-        for (int i = 0; i < sources.length; i++) {
-            byte[] source = sources[i];
-            if (i == 0) {
-                System.arraycopy(source, 0, result, 0, source.length);
-            } else {
-                combine(operator, result, source);
-            }
-        }
-        if (operator == Operator.NOT) {
-            for (int at = 0; at < length; at++) {
-                result[at] = (byte) ~result[at];
-            }
-        }
-        return result;
-    }
-
-    private static void combine(Operator operator, byte[] result, byte[] source) {
-        switch (operator) {
-            case AND -> {
-                for (int at = 0; at < source.length; at++) {
-                    result[at] &= source[at];
-                }
-                java.util.Arrays.fill(result, source.length, result.length, (byte) 0);
-            }
-            case OR -> {
-                for (int at = 0; at < source.length; at++) {
-                    result[at] |= source[at];
-                }
-            }
-            case XOR -> {
-                for (int at = 0; at < source.length; at++) {
-                    result[at] ^= source[at];
-                }
-            }
-            case NOT -> throw new IllegalArgumentException("NOT takes exactly one source");
-        }
     }
 }

@@ -5,7 +5,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 
 /**
- * The options of SET and GETEX, packed into one {@code long} to avoid allocation. The lower half has one bit per
+ * The options of SET, MSETEX and GETEX, packed into one {@code long} to avoid allocation. The lower half has one bit per
  * option. The upper half holds the index of the expiry time argument.
  */
 final class SetOptions {
@@ -19,6 +19,8 @@ final class SetOptions {
     static final int PX = 1 << 6;
     static final int EXAT = 1 << 7;
     static final int PXAT = 1 << 8;
+    /** IFEQ or another {@link Comparison}; see {@link #comparisonArg}. */
+    static final int COMPARISON = 1 << 9;
 
     private static final int TIMES = EX | PX | EXAT | PXAT;
 
@@ -40,7 +42,12 @@ final class SetOptions {
 
     /** Parses SET's options starting at {@code firstArg}. Replies with a syntax error if they are invalid. */
     static long ofSet(Call call, int firstArg) {
-        return parse(call, firstArg, NX | XX | GET | KEEPTTL | TIMES);
+        return parse(call, firstArg, NX | XX | GET | KEEPTTL | TIMES | COMPARISON);
+    }
+
+    /** Parses MSETEX's options starting at {@code firstArg}. Replies with a syntax error if they are invalid. */
+    static long ofMsetex(Call call, int firstArg) {
+        return parse(call, firstArg, NX | XX | KEEPTTL | TIMES);
     }
 
     /** Parses GETEX's options starting at {@code firstArg}. Replies with a syntax error if they are invalid. */
@@ -51,23 +58,35 @@ final class SetOptions {
     private static long parse(Call call, int firstArg, int allowed) {
         Args args = call.args();
         long options = 0;
+        int comparisonArg = 0;
         for (int i = firstArg; i < args.count(); i++) {
             int option = option(args, i);
             boolean timed = (option & TIMES) != 0;
-            if ((option & allowed) == 0 || (options & excludedBy(option)) != 0 || timed && i + 1 == args.count()) {
+            // A master rewrites only the last of repeated times to PXAT.
+            int excluded = timed && call.fromMaster() ? excludedBy(option) & ~TIMES : excludedBy(option);
+            boolean secondComparison = option == COMPARISON
+                    && comparisonArg != 0
+                    && Comparison.of(args, i) != Comparison.of(args, comparisonArg);
+            if ((option & allowed) == 0
+                    || (options & excluded) != 0
+                    || secondComparison
+                    || (timed || option == COMPARISON) && i + 1 == args.count()) {
                 call.fail(Errors.SYNTAX);
                 return 0;
             }
-            options |= option;
-            if (timed) {
-                i++;
-                options = options & 0xffffffffL | (long) i << 32;
-            }
+            options = timed ? timed((int) options & ~TIMES | option, i + 1) : options | option;
+            comparisonArg = option == COMPARISON ? i : comparisonArg;
+            i += hasOperand(option) ? 1 : 0;
         }
         return options;
     }
 
-    private static int option(Args args, int i) {
+    private static boolean hasOperand(int option) {
+        return (option & (TIMES | COMPARISON)) != 0;
+    }
+
+    /** Returns the bit of the option at {@code i}, or 0. */
+    static int option(Args args, int i) {
         if (args.is(i, "nx")) {
             return NX;
         } else if (args.is(i, "xx")) {
@@ -87,7 +106,7 @@ final class SetOptions {
         } else if (args.is(i, "pxat")) {
             return PXAT;
         }
-        return 0;
+        return Comparison.of(args, i) == null ? 0 : COMPARISON;
     }
 
     private static int excludedBy(int option) {
@@ -95,6 +114,7 @@ final class SetOptions {
             case NX -> XX;
             case XX -> NX;
             case GET -> 0;
+            case COMPARISON -> NX | XX;
             default -> (KEEPTTL | PERSIST | TIMES) & ~option;
         };
     }
@@ -119,13 +139,23 @@ final class SetOptions {
         return at;
     }
 
+    /** Returns the index of SET's comparison, whose operand follows it, or 0. */
+    static int comparisonArg(Args args) {
+        return last(args, COMPARISON);
+    }
+
     /** Returns true if SET has the GET option, and so reads the old value. */
     static boolean reads(Args args) {
+        return last(args, GET) != 0;
+    }
+
+    private static int last(Args args, int wanted) {
+        int found = 0;
         for (int i = 3; i < args.count(); i++) {
-            if (args.is(i, "get")) {
-                return true;
-            }
+            int option = option(args, i);
+            found = option == wanted ? i : found;
+            i += hasOperand(option) ? 1 : 0;
         }
-        return false;
+        return found;
     }
 }

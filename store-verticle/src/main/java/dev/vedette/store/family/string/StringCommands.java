@@ -3,6 +3,7 @@ package dev.vedette.store.family.string;
 import static dev.vedette.commands.AclCategory.STRING;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
 import static dev.vedette.commands.CommandFlag.FAST;
+import static dev.vedette.commands.CommandFlag.MOVABLEKEYS;
 import static dev.vedette.commands.CommandFlag.READONLY;
 import static dev.vedette.commands.CommandFlag.WRITE;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
@@ -20,6 +21,7 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.commands.KeySpec;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.Entries;
@@ -29,15 +31,17 @@ import dev.vedette.syntax.Decimals;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** String commands: GET, SET, INCR and related commands. */
 public final class StringCommands {
 
     private static final byte[] SET = ascii("SET");
+    private static final byte[] MSET = ascii("MSET");
     private static final byte[] PXAT = ascii("PXAT");
     private static final byte[] KEEPTTL = ascii("KEEPTTL");
-    private static final byte[] DEL = ascii("DEL");
+    static final byte[] DEL = ascii("DEL");
     private static final byte[] UNLINK = ascii("UNLINK");
     private static final byte[] PERSIST = ascii("PERSIST");
     private static final byte[] PEXPIREAT = ascii("PEXPIREAT");
@@ -61,7 +65,7 @@ public final class StringCommands {
                     .acl(STRING)
                     .group("string")
                     .keys(at(1, VARIABLE_UPDATE))
-                    .keyFlags(args -> SetOptions.reads(args) ? ACCESS_UPDATE : OVERWRITE)
+                    .keyFlags(StringCommands::setKeyFlags)
                     .runs(StringCommands::set),
             command("getex", "Reads the string at a key and optionally sets or removes its TTL.")
                     .since("6.2.0")
@@ -138,6 +142,16 @@ public final class StringCommands {
                     .keys(range(1, -1, 2, OVERWRITE_INSERT))
                     .tips("request_policy:multi_shard", "response_policy:agg_min")
                     .runs(StringCommands::msetnx),
+            command("msetex", "Stores several strings atomically, with an optional condition and a common TTL.")
+                    .since("8.4.0")
+                    .complexity("O(N) for N keys.")
+                    .arity(-4)
+                    .flags(WRITE, DENYOOM, MOVABLEKEYS)
+                    .acl(STRING)
+                    .group("string")
+                    .keys(new KeySpec(1, "", 0, new KeySpec.KeyNum(0, 1, 2), OVERWRITE))
+                    .tips("request_policy:multi_shard", "response_policy:all_succeeded")
+                    .runs(StringCommands::msetex),
             command("append", "Appends to a string and returns its new length.")
                     .since("2.0.0")
                     .complexity("Amortized O(1), because spare capacity is reserved.")
@@ -217,6 +231,14 @@ public final class StringCommands {
                     .group("string")
                     .keys(at(1, ACCESS_UPDATE))
                     .runs(StringCommands::incrbyfloat),
+            command("increx", "Adds to the number at a key within optional bounds, and optionally sets its TTL.")
+                    .since("8.8.0")
+                    .arity(-2)
+                    .flags(WRITE, DENYOOM, FAST)
+                    .acl(STRING)
+                    .group("string")
+                    .keys(at(1, ACCESS_UPDATE))
+                    .runs(BoundedIncrement::run),
             command("lcs", "Finds the longest common subsequence of two strings.")
                     .since("7.0.0")
                     .complexity("O(N*M) for strings of N and M bytes.")
@@ -312,6 +334,13 @@ public final class StringCommands {
         call.modified(keyArg, NotifyClass.STRING, "set");
     }
 
+    private static List<String> setKeyFlags(Args args) {
+        if (SetOptions.reads(args)) {
+            return ACCESS_UPDATE;
+        }
+        return SetOptions.comparisonArg(args) == 0 ? OVERWRITE : UPDATE;
+    }
+
     private static void set(Call call) {
         if (call.argc() == 3) {
             store(call, 1, 2, -1);
@@ -332,6 +361,11 @@ public final class StringCommands {
                 return;
             }
         }
+        boolean compares = SetOptions.has(options, SetOptions.COMPARISON);
+        boolean mismatch = compares && !comparisonHolds(call);
+        if (call.failed()) {
+            return;
+        }
         boolean returnsOld = SetOptions.has(options, SetOptions.GET);
         if (returnsOld) {
             replyOrNil(call);
@@ -339,9 +373,9 @@ public final class StringCommands {
                 return;
             }
         }
-        if (SetOptions.has(options, SetOptions.NX | SetOptions.XX | SetOptions.KEEPTTL)) {
+        if (mismatch || SetOptions.has(options, SetOptions.NX | SetOptions.XX | SetOptions.KEEPTTL)) {
             Object present = call.lookupForWrite(1);
-            if (SetOptions.has(options, present == null ? SetOptions.XX : SetOptions.NX)) {
+            if (mismatch || SetOptions.has(options, present == null ? SetOptions.XX : SetOptions.NX)) {
                 if (!returnsOld) {
                     call.out().nil();
                 }
@@ -354,12 +388,38 @@ public final class StringCommands {
         store(call, 1, valueArg, expireAt);
         if (SetOptions.hasTime(options)) {
             call.notifyOnly(1, NotifyClass.GENERIC, "expire");
-            propagateSetUntil(call, valueArg, expireAt);
+            // A plain SET with PXAT is already in its propagated form.
+            if (call.argc() != 5 || !SetOptions.has(options, SetOptions.PXAT)) {
+                propagateSetUntil(call, valueArg, expireAt);
+            }
+        } else if (compares) {
+            propagateSet(call, 1, call.bytes(valueArg), -1, SetOptions.has(options, SetOptions.KEEPTTL));
         } else if (returnsOld) {
             propagateWithoutGet(call);
         }
         if (!returnsOld) {
             call.out().ok();
+        }
+    }
+
+    private static boolean comparisonHolds(Call call) {
+        int arg = SetOptions.comparisonArg(call.args());
+        Object entry = call.writeString(1);
+        return !call.failed()
+                && Objects.requireNonNull(Comparison.of(call.args(), arg)).holds(call, entry, arg + 1);
+    }
+
+    /** Propagates an unconditional SET, with PXAT unless {@code expireAt} is -1, or else with an optional KEEPTTL. */
+    static void propagateSet(Call call, int keyArg, byte[] value, long expireAt, boolean keepsTtl) {
+        call.propagation().begin(expireAt != -1 ? 5 : keepsTtl ? 4 : 3);
+        call.propagation().arg(SET);
+        call.propagation().copyArg(keyArg);
+        call.propagation().arg(value);
+        if (expireAt != -1) {
+            call.propagation().arg(PXAT);
+            call.propagation().integer(expireAt);
+        } else if (keepsTtl) {
+            call.propagation().arg(KEEPTTL);
         }
     }
 
@@ -431,6 +491,51 @@ public final class StringCommands {
         call.out().integer(1);
     }
 
+    private static void msetex(Call call) {
+        long keys = call.integerArg(1, 1, Integer.MAX_VALUE, "ERR invalid numkeys value");
+        if (!call.failed() && 2 * keys > call.argc() - 2) {
+            call.fail("ERR wrong number of key-value pairs");
+        }
+        int end = 2 + 2 * (int) keys;
+        long options = call.failed() ? 0 : SetOptions.ofMsetex(call, end);
+        long expireAt = SetOptions.hasTime(options) ? SetOptions.expireAt(call, options) : -1;
+        if (call.failed()) {
+            return;
+        }
+        if (SetOptions.has(options, SetOptions.NX | SetOptions.XX)) {
+            for (int i = 2; i < end; i += 2) {
+                if (SetOptions.has(options, call.lookupForWrite(i) == null ? SetOptions.XX : SetOptions.NX)) {
+                    call.out().integer(0);
+                    return;
+                }
+            }
+        }
+        storePairs(call, end, expireAt, SetOptions.has(options, SetOptions.KEEPTTL));
+        call.out().integer(1);
+    }
+
+    /** Stores MSETEX's pairs. They are propagated as one MSET, or as one SET each if a TTL is set or kept. */
+    private static void storePairs(Call call, int end, long expireAt, boolean keepsTtl) {
+        boolean plain = expireAt == -1 && !keepsTtl;
+        for (int i = 2; i < end; i += 2) {
+            Object present = keepsTtl ? call.lookupForWrite(i) : null;
+            store(call, i, i + 1, present == null ? expireAt : Entries.expireAt(present));
+            if (expireAt != -1) {
+                call.notifyOnly(i, NotifyClass.GENERIC, "expire");
+            }
+            if (!plain) {
+                propagateSet(call, i, call.bytes(i + 1), expireAt, keepsTtl);
+            }
+        }
+        if (plain) {
+            call.propagation().begin(end - 1);
+            call.propagation().arg(MSET);
+            for (int i = 2; i < end; i++) {
+                call.propagation().copyArg(i);
+            }
+        }
+    }
+
     private static boolean hasPairs(Call call) {
         if (call.argc() % 2 == 0) {
             call.fail(Errors.arity(call.command().fullName()));
@@ -493,7 +598,8 @@ public final class StringCommands {
         }
     }
 
-    private static void remove(Call call, boolean lazily) {
+    /** Deletes the key at argument 1 and propagates that as DEL or UNLINK. */
+    static void remove(Call call, boolean lazily) {
         call.remove(1);
         call.modified(1, NotifyClass.GENERIC, "del");
         call.propagation().begin(2);
@@ -671,10 +777,6 @@ public final class StringCommands {
         call.db().setString(args.array(1), args.offset(1), args.length(1), text, 0, text.length, expireAt);
         call.modified(1, NotifyClass.STRING, "incrbyfloat");
         call.out().bulk(text);
-        call.propagation().begin(4);
-        call.propagation().arg(SET);
-        call.propagation().copyArg(1);
-        call.propagation().arg(text);
-        call.propagation().arg(KEEPTTL);
+        propagateSet(call, 1, text, -1, true);
     }
 }

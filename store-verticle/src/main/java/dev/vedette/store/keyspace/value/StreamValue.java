@@ -565,7 +565,7 @@ public final class StreamValue extends Value {
     /** Advances the group's last delivered ID to {@code id} and updates its entries-read counter. */
     public void advance(StreamGroup group, StreamId id) {
         long read = group.entriesRead();
-        if (read != StreamGroup.UNKNOWN && !hasDeletedFrom(id)) {
+        if (read != StreamGroup.UNKNOWN && group.lastId().compareTo(firstId) >= 0 && !hasDeletedFrom(group.lastId())) {
             read++;
         } else if (entriesAdded != 0) {
             read = entriesUpTo(id);
@@ -575,8 +575,12 @@ public final class StreamValue extends Value {
 
     /** Returns the number of entries not yet delivered to the group, or {@link #UNKNOWN_LAG}. */
     public long lag(StreamGroup group) {
-        if (entriesAdded == 0) {
+        if (entriesAdded == 0 || length == 0) {
             return 0;
+        }
+        if (group.lastId().compareTo(firstId) < 0 && maxDeletedId.compareTo(firstId) < 0) {
+            // Trimming has overtaken the group, so all remaining entries are unread.
+            return length;
         }
         long read = group.entriesRead() != StreamGroup.UNKNOWN && !hasDeletedFrom(group.lastId())
                 ? group.entriesRead()

@@ -17,7 +17,15 @@ class CommandSyntaxTest {
 
     /** Redis tells of more or fewer arguments than these need at least, and so is told here. */
     private static final Set<String> KNOWN = Set.of(
-            "client|kill", "command|getkeys", "command|getkeysandflags", "debug", "geohash", "geopos", "pfmerge");
+            "client|kill",
+            "command|getkeys",
+            "command|getkeysandflags",
+            "debug",
+            "geohash",
+            "geopos",
+            "geosearch",
+            "geosearchstore",
+            "pfmerge");
 
     @Test
     void theLeastNumberOfArgumentsIsTheArity() {

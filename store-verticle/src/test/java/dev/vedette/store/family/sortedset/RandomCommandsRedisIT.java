@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,6 +105,8 @@ class RandomCommandsRedisIT {
             "ZRANGE chosen 0 -1 WITHSCORES",
             "ZREM grid place place");
 
+    private static final Pattern NUMBER = Pattern.compile("(?<=\")-?\\d+(\\.\\d+)?(e[+-]\\d+)?(?=\")");
+
     @TempDir
     Path folder;
 
@@ -132,7 +135,14 @@ class RandomCommandsRedisIT {
     }
 
     private void compare(List<String> commands, long seed) throws Exception {
-        new RandomCommands(commands, RandomCommandsRedisIT::argument, Set.of()).compare(folder, seed, COMMANDS);
+        new RandomCommands(commands, RandomCommandsRedisIT::argument, Set.of())
+                .normalizing(RandomCommandsRedisIT::exactNumbers)
+                .compare(folder, seed, COMMANDS);
+    }
+
+    /** Replaces each number by its exact value, because Redis 7.0 prints 17 digits where fewer identify the double. */
+    private static String exactNumbers(String reply) {
+        return NUMBER.matcher(reply).replaceAll(number -> Double.toHexString(Double.parseDouble(number.group())));
     }
 
     private static byte[] argument(String kind, Random random) {
