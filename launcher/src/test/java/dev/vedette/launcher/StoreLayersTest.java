@@ -31,6 +31,7 @@ class StoreLayersTest {
             "instance",
             "appendonly",
             "snapshot",
+            "gate",
             "change",
             "session",
             "keyspace");

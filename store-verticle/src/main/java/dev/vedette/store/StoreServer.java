@@ -33,6 +33,7 @@ import dev.vedette.store.memory.MemoryState;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ProcessPauseGuard;
 import dev.vedette.store.role.ReplicaLocalExpiry;
+import dev.vedette.store.role.ReplicasFirst;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.ReplicationReports;
 import dev.vedette.store.role.ReplicationSettings;
@@ -79,6 +80,7 @@ public final class StoreServer {
     /** Executes the master's stream. */
     public final MasterConnection master;
 
+    public final ReplicasFirst replicasFirst;
     public final Roles roles;
     public final ReplicaLocalExpiry localExpiry;
     /** Applies the replication verticle's reports. */
@@ -145,7 +147,9 @@ public final class StoreServer {
 
         ReplicationOutbox records = new ReplicationOutbox(
                 replication, changes, dataset.appendOnly.progress::holdsReplicas, environment::send);
-        dataset.appendOnly.progress.onProgress(records::release);
+        replicasFirst = new ReplicasFirst(dataset, records, environment::later);
+        dataset.gate.addReader(replicasFirst);
+        dataset.appendOnly.progress.onProgress(replicasFirst::diskMoved);
         config.onChange(
                 changed -> {
                     records.tell(new ToReplication.ConfigChanged(

@@ -124,8 +124,7 @@ public final class StoreVerticle extends VerticleBase {
                 made.dispatcher,
                 made.users,
                 encrypting,
-                this::later,
-                () -> takingChanges);
+                this::later);
         clients = serving;
         Housekeeping housekeeping = new Housekeeping(made, garbage);
         made.scripting.connect(this::later, NestedIteration.of(((ContextInternal) context).nettyEventLoop()));
@@ -236,8 +235,7 @@ public final class StoreVerticle extends VerticleBase {
 
     private void takeChanges() {
         takingChanges = false;
-        server().outbox.sendPersistedChanges();
-        Objects.requireNonNull(clients, "not started").changesSent();
+        server().replicasFirst.endIteration();
     }
 
     @Override
@@ -368,7 +366,12 @@ public final class StoreVerticle extends VerticleBase {
         }
         Promise<Buffer> answer = Promise.promise();
         context.runOnContext(turn -> LocalClient.run(
-                        server().instance.clock, server().clients.registry, server().dispatcher, welcome, commands)
+                        server().dataset.gate,
+                        server().instance.clock,
+                        server().clients.registry,
+                        server().dispatcher,
+                        welcome,
+                        commands)
                 .onComplete(answer));
         return answer.future();
     }

@@ -1,9 +1,11 @@
 package dev.vedette.store.appendonly;
 
+import dev.vedette.store.gate.ReplyGate;
+import dev.vedette.store.gate.ReplyGate.Verdict;
 import org.jspecify.annotations.Nullable;
 
-/** The AOF's status, for INFO and the write checks. Written by {@link AppendOnlyFile}; owned by the event loop. */
-public final class AppendOnlyState {
+/** The AOF's status, for INFO, the write checks and the reply gate. Written by {@link AppendOnlyFile}; owned by the event loop. */
+public final class AppendOnlyState implements ReplyGate.Reader {
 
     /** The states of {@link AppendOnlyFile}. */
     enum Phase {
@@ -39,9 +41,6 @@ public final class AppendOnlyState {
     /** True during EXEC. A rewrite requested by a queued command starts after the transaction. */
     public boolean inTransaction;
 
-    /** The number of clients blocked in WAITAOF. */
-    public int waitingClients;
-
     /** Why the AOF cannot be written at present, or null. */
     public @Nullable String writeError;
 
@@ -53,4 +52,22 @@ public final class AppendOnlyState {
     public long delayedSyncs;
     /** Bytes submitted to the writer thread but not yet written. */
     public long waitingBytes;
+
+    @Override
+    public Verdict check(ReplyGate.Position position) {
+        return progress.holds(position.sequence(), position.writeSequence()) ? Verdict.HOLD : Verdict.PASS;
+    }
+
+    @Override
+    public boolean spansEpochs() {
+        return true;
+    }
+
+    @Override
+    public @Nullable String failure(long sequence) {
+        return progress.hasFailed(sequence)
+                ? "MISCONF Errors writing to the AOF file: " + writeError
+                        + ". The command was executed, but a restart may undo it."
+                : null;
+    }
 }

@@ -50,10 +50,10 @@ public final class DiskProgress {
      * {@code always} or while the fsync is overdue. Under {@code always} a read waits too, unless the disk is late, because
      * it may have seen a change that a power loss would undo. Nothing waits for a failing disk: see {@link #hasFailed}.
      *
-     * @param seenSequence the end of the stream after the client's last command
+     * @param seenSequence the end of the stream at the time of the replies
      * @param changedSequence the end of the stream after the client's last write
      */
-    public boolean holds(long seenSequence, long changedSequence) {
+    boolean holds(long seenSequence, long changedSequence) {
         if (!on || failing || broken) {
             return false;
         }
@@ -64,7 +64,7 @@ public final class DiskProgress {
     }
 
     /** Returns whether the write that ends at {@code sequence} met a disk error, and so must not be acknowledged. */
-    public boolean hasFailed(long sequence) {
+    boolean hasFailed(long sequence) {
         return on
                 && (failing || broken)
                 && sequence > (broken || policy == Policy.ALWAYS ? synced : written).sequence();

@@ -111,7 +111,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Con
             ctx.fireChannelReadComplete();
             return;
         }
-        output.flushWithChanges();
+        output.flush();
     }
 
     @Override

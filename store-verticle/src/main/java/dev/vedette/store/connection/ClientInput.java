@@ -108,7 +108,7 @@ final class ClientInput {
         } else {
             append(Unpooled.wrappedBuffer(read.array(), read.from(), length));
         }
-        output.flushWithChanges();
+        output.flush();
     }
 
     /**
@@ -167,7 +167,7 @@ final class ClientInput {
     private boolean isHeldUp() {
         return running
                 || paused
-                || output.isBehindDisk()
+                || output.pausesCommands()
                 || client.isBlocked()
                 || client.closing
                 || output.isBackedUp();
@@ -180,6 +180,7 @@ final class ClientInput {
         clients.instance.clock.tick();
         client.lastInteractionMillis = clients.instance.clock.nowMillis();
         running = true;
+        output.beginRun();
         batch = bytes;
         batchAt = from;
         batchEnd = end;
@@ -332,7 +333,7 @@ final class ClientInput {
             inTask = false;
         }
         if (!ended) {
-            output.flushWithChanges();
+            output.flush();
             output.resumeReading();
         }
         if (endsAfterInput) {
@@ -368,7 +369,7 @@ final class ClientInput {
      * called again after they have run.
      */
     boolean defersEnd() {
-        endsAfterInput = inputLength > 0 && (resuming || output.isBehindDisk());
+        endsAfterInput = inputLength > 0 && (resuming || output.pausesCommands());
         return endsAfterInput;
     }
 

@@ -1,24 +1,23 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.appendonly.AppendOnlyState;
+import dev.vedette.store.gate.HeldReplies;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes a client's replies to its socket. It decides when they may be sent, splits large ones, and applies
+ * Writes a client's replies to its socket once they have passed the reply gate. It splits large ones, and applies
  * backpressure and output limits to slow readers. Thread: the store's event loop.
  *
  * <p>The replies to one read are sent with one write and one flush. A large reply is written in pieces, as fast as the
  * kernel accepts them.
  */
-final class ClientOutput implements Replies.Outlet {
+final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
 
     /** Replies larger than this are written in pieces. */
     private static final int PIECE_BYTES = 256 * 1024;
@@ -48,17 +47,18 @@ final class ClientOutput implements Replies.Outlet {
     /** Whether the client exceeded its output limit and will be closed after the current command. */
     private boolean overLimit;
 
-    /** Whether replies are waiting for the AOF. Until it catches up, nothing is sent and no further command runs. */
-    private boolean behindDisk;
-
-    private final UnconfirmedWrites unconfirmed = new UnconfirmedWrites();
+    private final HeldReplies held;
+    /** Whether the buffered output may include replies to commands, as opposed to messages only. */
+    private boolean ranCommands;
 
     /** Whether the channel has unflushed writes. */
     private boolean wrote;
 
     private final OutputLimitWatch outputLimit;
 
+    /** Output that has passed the gate and waits for space in the channel. */
     private final ArrayDeque<ByteBuf> pieces = new ArrayDeque<>(2);
+
     private long piecesBytes;
     /** The bytes of the current reply that have already been taken from {@link Replies}. */
     private long takenBytes;
@@ -67,6 +67,7 @@ final class ClientOutput implements Replies.Outlet {
         this.clients = clients;
         this.connection = connection;
         this.client = client;
+        this.held = new HeldReplies(clients.dataset.gate, client, this);
         this.outputLimit = new OutputLimitWatch(clients.instance, clients.stats);
     }
 
@@ -99,85 +100,69 @@ final class ClientOutput implements Replies.Outlet {
 
     void close() {
         closed = true;
+        held.close();
         pieces.clear();
         piecesBytes = 0;
     }
 
-    // ------------------------------------------------------------------ flushing
+    // ------------------------------------------------------------------ the reply gate
 
-    Session client() {
-        return client;
+    /** Called before the client's commands run. */
+    void beginRun() {
+        ranCommands = true;
+        held.begin();
     }
+
+    /** See {@link HeldReplies#pausesCommands}. */
+    boolean pausesCommands() {
+        return held.pausesCommands();
+    }
+
+    /** See {@link Connection#replyAwaitsDisk}. */
+    void replyAwaitsDisk(long sequence) {
+        held.awaitConfirmation(sequence);
+    }
+
+    @Override
+    public void passed(ByteBuf piece) {
+        pieces.add(piece);
+        piecesBytes += piece.readableBytes();
+    }
+
+    @Override
+    public void released() {
+        writable();
+    }
+
+    @Override
+    public void unpaused() {
+        connection.runPending();
+    }
+
+    @Override
+    public void discarded() {
+        connection.closeNow();
+    }
+
+    // ------------------------------------------------------------------ flushing
 
     boolean isFlushed() {
         return !wrote;
     }
 
-    boolean isBehindDisk() {
-        return behindDisk;
-    }
-
-    /** Flushes now or, if there are pending changes, after they have been written to the replicas' sockets. */
-    void flushWithChanges() {
-        if (clients.mustFollowChanges()) {
-            flushSoon();
-        } else {
-            flush();
-        }
-    }
-
     void flushSoon() {
+        held.begin();
         if (!flushing && !closed) {
             flushing = true;
             clients.flushLater(this);
         }
     }
 
-    /** Writes and flushes the buffered replies, unless a command is running or the replies must wait for the AOF. */
+    /** Writes and flushes the buffered replies, unless a command is running. */
     void flush() {
         flushing = false;
-        if (!connection.isRunning() && !waitsForDisk()) {
+        if (!connection.isRunning()) {
             flushNow();
-        }
-    }
-
-    private boolean waitsForDisk() {
-        if (!behindDisk && clients.mustFollowDisk(client)) {
-            behindDisk = true;
-            clients.followDisk(this);
-        }
-        return behindDisk;
-    }
-
-    /** See {@link Connection#replyAwaitsDisk}. */
-    void replyAwaitsDisk(long sequence) {
-        Replies replies = client.replies();
-        if (replies.lastReplyEnd() > replies.lastReplyStart()) {
-            unconfirmed.add(sequence, replies.lastReplyStart(), replies.lastReplyEnd());
-        }
-    }
-
-    /** Replaces the replies to writes that met a disk error. All unconfirmed replies must be in {@link #pieces}. */
-    private void settleWrites() {
-        AppendOnlyState file = clients.dataset.appendOnly;
-        if (unconfirmed.anyFailed(file.progress::hasFailed) && !overLimit && !closed) {
-            byte[] error = ("-MISCONF Errors writing to the AOF file: " + file.writeError
-                            + ". The command was executed, but a restart may undo it.\r\n")
-                    .getBytes(StandardCharsets.UTF_8);
-            unconfirmed.replaceFailed(
-                    pieces, client.replies().takenBytes() - piecesBytes, file.progress::hasFailed, error);
-            piecesBytes = pieces.stream().mapToLong(ByteBuf::readableBytes).sum();
-        }
-        unconfirmed.clear();
-    }
-
-    /** Called when the AOF has caught up with this client's replies. Sends them and resumes its commands. */
-    void aofCaughtUp() {
-        behindDisk = false;
-        if (!closed && !connection.isHandedOver()) {
-            writePieces();
-            flush();
-            connection.runPending();
         }
     }
 
@@ -193,7 +178,7 @@ final class ClientOutput implements Replies.Outlet {
             path.flush();
         }
         giveBackReplyArray();
-        if (client.closing && pieces.isEmpty() && !closed) {
+        if (client.closing && pieces.isEmpty() && held.isEmpty() && !closed) {
             path.closeAfterWrites();
         }
         if (!closed && !connection.isRunning()) {
@@ -210,13 +195,22 @@ final class ClientOutput implements Replies.Outlet {
 
     // ------------------------------------------------------------------ writing
 
-    /** Writes the session's buffered replies to the channel. Small ones are sent by the next {@link #flush}. */
+    /** Submits the session's buffered replies to the gate. Small ones that pass are sent by the next {@link #flush}. */
     void send() {
         Replies replies = client.replies();
-        int length = replies.length();
-        if (length == 0) {
-            return;
+        if (replies.length() > 0 || takenBytes > 0) {
+            submit(replies, replies.length());
+        } else if (held.hasUncheckedWrite() && !held.passesNow()) {
+            held.submit(ranCommands); // a slow disk must also pause a client that gets no replies
         }
+        ranCommands = connection.isRunning();
+        held.end();
+        if (ranCommands) {
+            held.begin();
+        }
+    }
+
+    private void submit(Replies replies, int length) {
         takenBytes = 0;
         clients.stats.netOutputBytes += length;
         connection.beforeWrite(replies.lent().isEmpty() ? length : replies.heldBytes());
@@ -228,24 +222,23 @@ final class ClientOutput implements Replies.Outlet {
             replies.clear();
             return;
         }
-        if (!lent.isEmpty()) {
-            addPieces(Arrays.copyOf(replies.buffer(), length), length, lent);
-            replies.clear();
-            writePieces();
-        } else if (length <= PIECE_BYTES
+        if (lent.isEmpty()
+                && length <= PIECE_BYTES
                 && pieces.isEmpty()
-                && unconfirmed.isEmpty()
-                && inFlightBytes() < IN_FLIGHT_BYTES_MAX) {
+                && inFlightBytes() < IN_FLIGHT_BYTES_MAX
+                && held.passesNow()) {
             path.write(replies.buffer(), length);
             replies.clear();
             wrote = true;
-        } else if (length <= PIECE_BYTES) {
-            addPiece(Unpooled.copiedBuffer(replies.buffer(), 0, length));
-            replies.clear();
-            writePieces();
         } else {
-            addPiece(Unpooled.wrappedBuffer(replies.buffer(), 0, length));
-            replies.release();
+            if (lent.isEmpty() && length > PIECE_BYTES) {
+                addPieces(replies.buffer(), length, lent);
+                replies.release();
+            } else {
+                addPieces(Arrays.copyOf(replies.buffer(), length), length, lent);
+                replies.clear();
+            }
+            held.submit(ranCommands);
             writePieces();
         }
         enforceOutputLimits();
@@ -258,6 +251,7 @@ final class ClientOutput implements Replies.Outlet {
                 || closed
                 || piecesBytes > 0
                 || !replies.isIdle()
+                || !held.isOpen()
                 || !relay.share(message, replies.protocol() == 3)) {
             return false;
         }
@@ -271,12 +265,12 @@ final class ClientOutput implements Replies.Outlet {
     private void addPieces(byte[] array, int length, List<Replies.Lent> lent) {
         int from = 0;
         for (Replies.Lent part : lent) {
-            addPiece(Unpooled.wrappedBuffer(array, from, part.at() - from));
-            addPiece(Unpooled.wrappedBuffer(part.array(), part.offset(), part.count()));
+            held.add(Unpooled.wrappedBuffer(array, from, part.at() - from));
+            held.add(Unpooled.wrappedBuffer(part.array(), part.offset(), part.count()));
             clients.stats.netOutputBytes += part.count();
             from = part.at();
         }
-        addPiece(Unpooled.wrappedBuffer(array, from, length - from));
+        held.add(Unpooled.wrappedBuffer(array, from, length - from));
     }
 
     @Override
@@ -295,26 +289,13 @@ final class ClientOutput implements Replies.Outlet {
             return true;
         }
         overLimit = true;
+        held.close();
         client.closing = true;
         clients.later(connection::closeNow);
         return false;
     }
 
-    private void addPiece(ByteBuf piece) {
-        pieces.add(piece);
-        piecesBytes += piece.readableBytes();
-    }
-
     private void writePieces() {
-        if (waitsForDisk()) {
-            return;
-        }
-        if (!unconfirmed.isEmpty()) {
-            if (client.replies().length() > 0) {
-                return; // the next send() brings the remaining replies
-            }
-            settleWrites();
-        }
         while (!pieces.isEmpty() && inFlightBytes() < IN_FLIGHT_BYTES_MAX) {
             ByteBuf first = pieces.getFirst();
             int count = Math.min(PIECE_BYTES, first.readableBytes());
@@ -332,7 +313,7 @@ final class ClientOutput implements Replies.Outlet {
             wrote = false;
             path.flush();
         }
-        if (!closed && (readingStopped || !pieces.isEmpty())) {
+        if (!closed && (readingStopped && held.isEmpty() || !pieces.isEmpty())) {
             path.awaitWritable();
         }
     }
@@ -404,13 +385,13 @@ final class ClientOutput implements Replies.Outlet {
     }
 
     long pendingBytes() {
-        return path.unsentBytes() + piecesBytes;
+        return path.unsentBytes() + piecesBytes + held.bytes();
     }
 
     /** Returns an upper bound on {@link #pendingBytes} that is cheaper to compute. */
     long heldBytes() {
         return connection.isHandedOver()
                 ? 0
-                : inFlightBytes() + piecesBytes; // a replica's output is counted with the backlog
+                : inFlightBytes() + piecesBytes + held.bytes(); // a replica's output is counted with the backlog
     }
 }

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,6 @@ public final class ClientServer {
 
     private final Vertx vertx;
     private final Instance instance;
-    private final Dataset dataset;
     private final ClientRegistry registry;
     private final Endpoints endpoints;
     private final Clients clients;
@@ -55,8 +53,6 @@ public final class ClientServer {
     /**
      * @param encryption the TLS configuration for {@code tls-port}
      * @param loop schedules a task on the store's event loop, on which all methods must be called
-     * @param changesUnderWay whether changes are waiting to be sent at the end of this event-loop iteration, which
-     *     {@link #changesSent} then reports
      */
     public ClientServer(
             Vertx vertx,
@@ -70,28 +66,16 @@ public final class ClientServer {
             Dispatcher dispatcher,
             Users users,
             CurrentEncryption encryption,
-            Executor loop,
-            BooleanSupplier changesUnderWay) {
+            Executor loop) {
         this.vertx = vertx;
         this.instance = instance;
-        this.dataset = dataset;
         this.registry = registry;
         this.endpoints = endpoints;
         endpoints.encryption = encryption::ifEnabled;
         IoThreads ioThreads =
                 new IoThreads((ContextInternal) vertx.getOrCreateContext(), instance, dataset, stats, commands);
-        Clients all = new Clients(
-                instance,
-                dataset,
-                registry,
-                memory,
-                stats,
-                commands,
-                dispatcher,
-                users,
-                ioThreads,
-                loop,
-                changesUnderWay);
+        Clients all =
+                new Clients(instance, dataset, registry, memory, stats, commands, dispatcher, users, ioThreads, loop);
         this.clients = all;
         Set<Integer> left = new HashSet<>();
         this.plain = new ListeningPort(
@@ -110,19 +94,10 @@ public final class ClientServer {
                 left);
     }
 
-    /**
-     * Called after this iteration's changes were sent to the replication verticle. Releases the replies that waited for
-     * them.
-     */
-    public void changesSent() {
-        clients.changesSent();
-    }
-
     /** Starts listening. Fails if a mandatory address cannot be bound, or if no address can. */
     public Future<Void> listen() {
         instance.config.onChange(changed -> move(plain), "port", "bind");
         instance.config.onChange(changed -> move(encrypted), "tls-port", "bind");
-        dataset.appendOnly.progress.onProgress(clients::diskMoved);
         clients.ioThreads().begin();
         return plain.listen()
                 .compose(bound -> encrypted.listen())

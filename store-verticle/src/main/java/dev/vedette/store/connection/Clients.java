@@ -25,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,21 +63,10 @@ final class Clients {
     private byte[] scratch = new byte[SCRATCH_BYTES];
     private List<ClientOutput> toFlush = new ArrayList<>();
     private List<ClientOutput> flushing = new ArrayList<>();
-    private final BooleanSupplier changesUnderWay;
-    /** Outputs that wait until the pending changes have been written to the replicas' sockets. */
-    private List<ClientOutput> behindChanges = new ArrayList<>();
-
-    private List<ClientOutput> changesGone = new ArrayList<>();
-    /** Outputs that wait for the AOF. */
-    private List<ClientOutput> behindDisk = new ArrayList<>();
-
     private final Runnable flushAll = this::flushAll;
-    private final Runnable flushBehind = this::flushBehind;
-    private final Runnable answerBehindDisk = this::answerBehindDisk;
 
     /**
      * @param loop schedules a task on the event loop
-     * @param changesUnderWay whether changes are waiting to be sent to replicas at the end of this event-loop iteration
      */
     Clients(
             Instance instance,
@@ -90,8 +78,7 @@ final class Clients {
             Dispatcher dispatcher,
             Users users,
             IoThreads ioThreads,
-            Executor loop,
-            BooleanSupplier changesUnderWay) {
+            Executor loop) {
         this.instance = instance;
         this.dataset = dataset;
         this.registry = registry;
@@ -100,7 +87,6 @@ final class Clients {
         this.commands = commands;
         this.dispatcher = dispatcher;
         this.loop = loop;
-        this.changesUnderWay = changesUnderWay;
         this.users = users;
         this.ioThreads = ioThreads;
     }
@@ -272,10 +258,6 @@ final class Clients {
     // ------------------------------------------------------------------ flushing at the end of an iteration
 
     void flushLater(ClientOutput output) {
-        if (mustFollowChanges()) {
-            behindChanges.add(output);
-            return;
-        }
         if (toFlush.isEmpty()) {
             loop.execute(flushAll);
         }
@@ -287,88 +269,10 @@ final class Clients {
         List<ClientOutput> now = toFlush;
         toFlush = flushing;
         flushing = now;
-        if (mustFollowChanges()) {
-            // Changes were made after these replies were queued, for example by a push that unblocked a client.
-            behindChanges.addAll(now);
-            now.clear();
-        } else {
-            flush(now);
-        }
-    }
-
-    /**
-     * Returns whether replies must wait for {@link #changesSent}. An acknowledged write is then already in the kernel's
-     * socket buffer for every replica that keeps up, and survives a crash of this process.
-     */
-    boolean mustFollowChanges() {
-        return changesUnderWay.getAsBoolean() && !dataset.replication.replicas().isEmpty();
-    }
-
-    /**
-     * Called once the pending changes are on the event bus. A task scheduled now runs after they have been written to
-     * the replicas' sockets.
-     */
-    void changesSent() {
-        diskMoved();
-        if (!behindChanges.isEmpty()) {
-            if (changesGone.isEmpty()) {
-                loop.execute(flushBehind);
-            }
-            changesGone.addAll(behindChanges);
-            behindChanges.clear();
-        }
-    }
-
-    private void flushBehind() {
-        flush(changesGone);
-    }
-
-    private static void flush(List<ClientOutput> now) {
         for (int i = 0; i < now.size(); i++) {
             now.get(i).flush();
         }
         now.clear();
-    }
-
-    // ------------------------------------------------------------------ waiting for the AOF
-
-    /**
-     * Returns whether the client's replies must be held because the AOF does not yet have the changes that they
-     * reflect.
-     */
-    boolean mustFollowDisk(Session client) {
-        return dataset.appendOnly.progress.holds(client.seenSequence, client.changedSequence);
-    }
-
-    /** Registers an output to be notified through {@link ClientOutput#aofCaughtUp} when the AOF has caught up. */
-    void followDisk(ClientOutput output) {
-        behindDisk.add(output);
-    }
-
-    /** Called when the AOF has advanced. Releases held replies, after the held changes have been sent to replicas. */
-    void diskMoved() {
-        if (behindDisk.isEmpty()) {
-            return;
-        }
-        if (dataset.replication.replicas().isEmpty()) {
-            answerBehindDisk();
-        } else {
-            loop.execute(answerBehindDisk);
-        }
-    }
-
-    private void answerBehindDisk() {
-        if (!behindDisk.isEmpty()) {
-            List<ClientOutput> waiting = behindDisk;
-            behindDisk = new ArrayList<>();
-            for (ClientOutput output : waiting) {
-                if (mustFollowDisk(output.client())) {
-                    behindDisk.add(output);
-                } else {
-                    output.aofCaughtUp();
-                }
-            }
-        }
     }
 
     // ------------------------------------------------------------------ periodic work

@@ -3,33 +3,37 @@ package dev.vedette.store.connection;
 import dev.vedette.commands.Args;
 import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.gate.HeldReplies;
+import dev.vedette.store.gate.ReplyGate;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.session.Connection;
 import dev.vedette.store.session.Session;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An in-process client without a socket, which lives for one request and its reply. It serves the console's shell and
  * requests from the Hazelcast cluster. Thread: the store's event loop.
  */
-public final class LocalClient implements Connection {
+public final class LocalClient implements Connection, HeldReplies.Outlet {
 
     private final Dispatcher dispatcher;
     private final Promise<Buffer> answer = Promise.promise();
-    private @Nullable Session session;
+    private final Buffer reply = Buffer.buffer();
+    private final Session session;
+    private final HeldReplies held;
+    private boolean submitted;
 
-    private LocalClient(Dispatcher dispatcher) {
+    private LocalClient(ReplyGate gate, Dispatcher dispatcher, long id, long nowMillis) {
         this.dispatcher = dispatcher;
-    }
-
-    private Session session() {
-        return Objects.requireNonNull(session, "the session has not been created");
+        this.session = new Session(id, this, nowMillis);
+        this.held = new HeldReplies(gate, session, this);
     }
 
     /**
@@ -40,15 +44,16 @@ public final class LocalClient implements Connection {
      * @return the raw RESP2 reply to the last command, or the first error reply
      */
     public static Future<Buffer> run(
+            ReplyGate gate,
             Clock clock,
             ClientRegistry registry,
             Dispatcher dispatcher,
             Consumer<Session> welcome,
             List<Args> commands) {
-        LocalClient client = new LocalClient(dispatcher);
-        Session session = new Session(registry.nextId(), client, clock.tick());
+        LocalClient client = new LocalClient(gate, dispatcher, registry.nextId(), clock.tick());
+        Session session = client.session;
         session.options.name = "console";
-        client.session = session;
+        client.held.begin();
         welcome.accept(session);
         registry.add(session);
         for (Args args : commands) {
@@ -68,7 +73,7 @@ public final class LocalClient implements Connection {
     }
 
     private void end(String failure) {
-        dispatcher.forget(session());
+        dispatcher.forget(session);
         answer.tryFail(failure);
     }
 
@@ -79,14 +84,36 @@ public final class LocalClient implements Connection {
 
     @Override
     public void flushSoon() {
-        Session client = session();
-        if (client.isBlocked()) {
+        if (session.isBlocked() || submitted) {
             return;
         }
-        Buffer bytes = Buffer.buffer(client.replies().toBytes());
-        if (answer.tryComplete(bytes)) {
-            dispatcher.forget(client);
+        submitted = true;
+        held.add(Unpooled.wrappedBuffer(session.replies().toBytes()));
+        session.replies().clear();
+        dispatcher.forget(session);
+        if (held.submit(false)) {
+            released();
         }
+    }
+
+    @Override
+    public void replyAwaitsDisk(long sequence) {
+        held.awaitConfirmation(sequence);
+    }
+
+    @Override
+    public void passed(ByteBuf piece) {
+        reply.appendBytes(ByteBufUtil.getBytes(piece));
+    }
+
+    @Override
+    public void released() {
+        answer.tryComplete(reply);
+    }
+
+    @Override
+    public void discarded() {
+        answer.tryFail("the reply was discarded; the command may have been executed");
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.vedette.store.change.AckRequests;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
+import dev.vedette.store.gate.ReplyGate;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.snapshot.PersistenceState;
@@ -18,6 +19,7 @@ public final class Dataset {
     public final KeyChanges keyChanges;
     public final ReplicationState replication = new ReplicationState();
     public final AckRequests ackRequests;
+    public final ReplyGate gate;
     /** The state of RDB saving and of loading. */
     public final PersistenceState persistence = new PersistenceState();
 
@@ -26,6 +28,8 @@ public final class Dataset {
     public Dataset(Keyspace keyspace, ChangeStream changes, ClientState clients, Settings settings, ServerStats stats) {
         this.keyspace = keyspace;
         this.changes = changes;
+        gate = new ReplyGate(changes);
+        gate.addReader(appendOnly);
         ackRequests = new AckRequests(replication, changes);
         keyChanges = new KeyChanges(
                 clients.watches, clients.keyWaits, clients.tracking, clients.pubSub, changes, settings, stats);

@@ -59,11 +59,18 @@ public final class ReplicationOutbox {
     }
 
     /** Sends the held records that no longer have to wait for the AOF. */
-    public void release() {
+    void release() {
         while (!held.isEmpty()
                 && !(held.peek() instanceof ToReplication.ChangeBatch batch && isAhead.test(batch.endOffset()))) {
             out.accept(held.remove());
         }
+    }
+
+    /** Returns the sequence number at which the changes that wait for the AOF begin, or Long.MAX_VALUE if none wait. */
+    long firstHeldSequence() {
+        return held.peek() instanceof ToReplication.ChangeBatch batch
+                ? changes.sequence() - (changes.offset() - batch.startOffset())
+                : Long.MAX_VALUE;
     }
 
     /** Sends a record after all changes made so far. */

@@ -14,9 +14,6 @@ import dev.vedette.store.stats.ServerStats;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the replication verticle's reports about replicas, the backlog and the master link. Runs on the store's event
@@ -125,7 +122,7 @@ public final class ReplicationReports {
                 session.lastCommand = "replconf";
             }
         }
-        answerWaits();
+        dataset.gate.acknowledged();
         failover.replicaMoved();
         if (isNew) {
             pauseGuard.replicasLookedAt();
@@ -134,45 +131,10 @@ public final class ReplicationReports {
 
     /** Called when the AOF has fsynced more of the stream, or has been turned off. */
     public void saved() {
-        if (dataset.appendOnly.waitingClients > 0) {
-            answerWaits();
-        }
         long upTo = dataset.appendOnly.progress.syncedOffset();
         if (dataset.replication.isReplica() && upTo != toldSaved) {
             toldSaved = upTo;
             outbox.tell(new ToReplication.SavedUpTo(upTo));
-        }
-    }
-
-    /** Replies to the WAIT and WAITAOF clients whose condition is met. */
-    private void answerWaits() {
-        List<Session> done = null;
-        for (Session session : registry.all()) {
-            if (isOver(session.waiting)) {
-                done = done == null ? new ArrayList<>() : done;
-                done.add(session);
-            }
-        }
-        if (done != null) {
-            done.forEach(this::answerWait);
-        }
-    }
-
-    private static boolean isOver(Session.@Nullable Wait waiting) {
-        return switch (waiting) {
-            case AckWait wait -> wait.isMet();
-            case AofWait wait -> wait.isMet() || wait.isUnreachable();
-            case null, default -> false;
-        };
-    }
-
-    private void answerWait(Session session) {
-        Session.Wait wait = session.waiting;
-        if (wait instanceof AofWait saved && saved.isUnreachable()) {
-            dispatcher.blocked().endWait(session, AofWait.NO_FILE);
-        } else if (wait != null) {
-            wait.timedOut(session); // success and timeout have the same reply
-            dispatcher.blocked().endWait(session);
         }
     }
 

@@ -39,6 +39,9 @@ public final class Roles {
         void linked(boolean up);
     }
 
+    static final String UNBLOCKED =
+            "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)";
+
     private static final byte[] SENTINELS = "__sentinel__:hello".getBytes(StandardCharsets.US_ASCII);
 
     private final Instance instance;
@@ -153,6 +156,7 @@ public final class Roles {
 
     private void turnTo(String host, int port) {
         replication().follow(host, port);
+        dataset.gate.newEpoch();
         dataset.changes.setReplica(true);
         pauseGuard.end();
         dataset.ackRequests.forget();
@@ -168,6 +172,7 @@ public final class Roles {
         }
         outbox.sendPersistedChanges();
         replication().lead();
+        dataset.gate.newEpoch();
         dataset.changes.setReplica(false);
         instance.config.setMaster(null);
         cancelLoad.run();
@@ -211,9 +216,7 @@ public final class Roles {
                     .blocked()
                     .endWait(
                             session,
-                            session.options.followsRedirects
-                                    ? Errors.redirect(masterHost, masterPort)
-                                    : "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)");
+                            session.options.followsRedirects ? Errors.redirect(masterHost, masterPort) : UNBLOCKED);
         }
     }
 
@@ -282,6 +285,7 @@ public final class Roles {
         outbox.sendChanges();
         localExpiry.clear();
         replication().empty();
+        dataset.gate.newEpoch();
         outbox.sendIdentity(false, true);
     }
 
@@ -290,6 +294,7 @@ public final class Roles {
         outbox.sendChanges();
         localExpiry.clear();
         replication().adopt(replid);
+        dataset.gate.newEpoch();
         dataset.changes.setLocalWrites(localWrites);
         dataset.changes.open(offset);
         replication().streamKept = true;

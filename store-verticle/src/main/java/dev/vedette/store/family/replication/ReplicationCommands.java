@@ -26,7 +26,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.role.AckWait;
-import dev.vedette.store.role.AofWait;
+import dev.vedette.store.role.AckWait.Goal;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
@@ -224,15 +224,7 @@ public final class ReplicationCommands {
         if (call.failed()) {
             return;
         }
-        ReplicationState state = dataset.replication;
-        long offset = call.session().writeOffset;
-        int reached = state.replicasAt(offset);
-        if (reached >= wanted || !call.mayBlock()) {
-            call.out().integer(reached);
-            return;
-        }
-        dataset.ackRequests.ask();
-        call.waitFor(new AckWait(state, offset, wanted, deadline));
+        AckWait.begin(call, dataset, Goal.APPLIED_BY_REPLICAS, wanted, deadline);
     }
 
     /** Parses a timeout in milliseconds and returns the deadline as Unix time. A timeout of 0 gives Long.MAX_VALUE. */
@@ -267,18 +259,11 @@ public final class ReplicationCommands {
             return;
         }
         if (own > 0 && !dataset.appendOnly.enabled) {
-            call.fail(AofWait.NO_FILE);
+            call.fail(AckWait.NO_FILE);
             return;
         }
-        AofWait wait = new AofWait(
-                dataset.appendOnly, dataset.replication, call.session().writeOffset, own > 0, replicas, deadline);
-        if (wait.isMet() || !call.mayBlock()) {
-            wait.answer(call.out());
-            return;
-        }
-        dataset.ackRequests.ask();
-        wait.begin();
-        call.waitFor(wait);
+        Goal goal = own > 0 ? Goal.FSYNCED_LOCALLY_AND_BY_REPLICAS : Goal.FSYNCED_BY_REPLICAS;
+        AckWait.begin(call, dataset, goal, replicas, deadline);
     }
 
     // ------------------------------------------------------------------ commands from replicas
