@@ -1,13 +1,16 @@
 package dev.vedette.launcher.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoopGroup;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.spi.transport.Transport;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -37,6 +40,19 @@ class NodeVertxTest {
             vertx.close().await(30, TimeUnit.SECONDS);
         }
         assertTrue(vertx.eventLoopGroup().isShuttingDown());
+    }
+
+    @Test
+    void theLoopsOfIoThreadsAreBuiltLikeThoseOfVertx() throws Exception {
+        VertxInternal vertx = (VertxInternal) NodeVertx.start(1, System.getLogger("test"));
+        EventLoopGroup loops = vertx.transport().eventLoopGroup(Transport.IO_EVENT_LOOP_GROUP, 2, Thread::new, 50);
+        try {
+            assertEquals(vertx.eventLoopGroup().getClass(), loops.getClass());
+            assertTrue(loops.shutdownGracefully(0, 30, TimeUnit.SECONDS).await(30, TimeUnit.SECONDS));
+            assertFalse(vertx.eventLoopGroup().isShuttingDown());
+        } finally {
+            vertx.close().await(30, TimeUnit.SECONDS);
+        }
     }
 
     @Test

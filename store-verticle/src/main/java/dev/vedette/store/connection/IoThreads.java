@@ -9,11 +9,11 @@ import dev.vedette.store.thread.Doorbell;
 import dev.vedette.store.thread.Scheduling;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.spi.transport.Transport;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +33,9 @@ final class IoThreads {
      * store.
      */
     private static final int RECALLS_MAX = 64;
+
+    /** Vert.x's value for its own loops. */
+    private static final int IO_RATIO = 50;
 
     private static final long CLOSE_POLL_MILLIS = 5;
     private static final int CLOSE_POLLS_MAX = 200;
@@ -105,10 +108,13 @@ final class IoThreads {
     private boolean start() {
         EventLoopGroup loops = null;
         try {
-            loops = new MultiThreadIoEventLoopGroup(
-                    policy.loops(),
-                    new DefaultThreadFactory("vedette-io", true),
-                    context.owner().transport().ioHandlerFactory());
+            loops = context.owner()
+                    .transport()
+                    .eventLoopGroup(
+                            Transport.IO_EVENT_LOOP_GROUP,
+                            policy.loops(),
+                            new DefaultThreadFactory("vedette-io", true),
+                            IO_RATIO);
             Doorbell bell = new Doorbell(storeLoop, this::hasReports, this::readReports);
             for (int i = 0; i < policy.loops(); i++) {
                 EventLoop loop = loops.next();
