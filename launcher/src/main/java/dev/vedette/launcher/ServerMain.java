@@ -14,7 +14,6 @@ import dev.vedette.launcher.node.Banner;
 import dev.vedette.launcher.node.Daemon;
 import dev.vedette.launcher.node.MemoryWatch;
 import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.Preloading;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
@@ -22,6 +21,7 @@ import dev.vedette.net.HostNames;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.machine.Jars;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.wire.resp.RedisVersion;
 import dev.vedette.wire.tls.JdkPolicy;
@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +72,11 @@ public final class ServerMain {
             return;
         }
         ProcessLog.install(log);
-        CompletableFuture<Void> preloaded = Preloading.begin();
+        if (System.getProperty("os.name", "").equals("Linux")) {
+            // Names the JDK's default, to skip a service lookup that opens every jar.
+            System.getProperties()
+                    .putIfAbsent("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");
+        }
         ServerConfig config = parse(commandLine);
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
             exit(Daemon.start(log));
@@ -85,7 +88,7 @@ public final class ServerMain {
         }
         MemoryWatch.begin(log, ProcessEnd::exit);
         Banner.starting(log, arguments.length > 0);
-        start(config, clusterFile(commandLine, log), preloaded);
+        start(config, clusterFile(commandLine, log));
     }
 
     private ServerConfig parse(CommandLine commandLine) {
@@ -126,16 +129,14 @@ public final class ServerMain {
         }
     }
 
-    private void start(ServerConfig config, @Nullable ClusterFile cluster, CompletableFuture<Void> preloaded) {
+    private void start(ServerConfig config, @Nullable ClusterFile cluster) {
         boolean hasPort = config.getInt("port") != 0 || config.getInt("tls-port") != 0;
         if ((!hasPort || config.bindAddresses().isEmpty())
                 && config.getString("unixsocket").isEmpty()) {
             log.log(Level.WARNING, "Configured to not listen anywhere, exiting.");
             exit(1);
         }
-        Preloading.meanwhile();
         Vertx vertx = NodeVertx.start(1, log);
-        preloaded.join();
         ServerNode node = ServerNode.of(vertx, config, log, ProcessEnd::exit);
         node.start().onFailure(cause -> fail(config, cause)).onSuccess(serving -> {
             WarmUpSwitch.install(config, node, log);
@@ -144,6 +145,7 @@ public final class ServerMain {
             }
         });
         ShutdownSignals.handle(log, node::shutdown);
+        Jars.openOwn();
     }
 
     private void fail(ServerConfig config, Throwable cause) {

@@ -103,9 +103,6 @@ final class Families {
 
     private Families() {}
 
-    /** Triggers class initialization, which builds most of the command declarations that all servers share. */
-    static void prepare() {}
-
     /** Returns the families in documentation order. A family that needs more than a Call gets its dependencies here. */
     static List<List<Command>> of(
             Instance instance,

@@ -254,14 +254,6 @@ public final class StoreServer {
     }
 
     /**
-     * Initializes classes that would otherwise slow down the creation of the first server. Needs neither Netty nor
-     * native memory.
-     */
-    public static void prepare() {
-        Families.prepare();
-    }
-
-    /**
      * Creates the handler of the replication verticle's messages.
      *
      * @param onGarbage called when a full sync has dropped the dataset

@@ -4,8 +4,11 @@ import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.text.MessageFormat;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ResourceBundle;
+import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +110,10 @@ public final class NodeLog implements System.Logger {
     }
 
     private void line(Level level, String message) {
-        ZonedDateTime now = LocalClock.now();
+        // Not ZoneId, which loads its rules through a service lookup that opens every jar.
+        Instant instant = Instant.now();
+        int offsetMillis = TimeZone.getDefault().getOffset(instant.toEpochMilli());
+        ZonedDateTime now = instant.atZone(ZoneOffset.ofTotalSeconds(offsetMillis / 1000));
         write(formatted(level, now, message));
         Syslog system = syslog;
         if (system != null && !system.send(level, now, message) && !syslogMissed) {

@@ -7,8 +7,8 @@ import dev.vedette.bus.local.ToStore.LostWrites;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
-import dev.vedette.store.machine.Entropy;
 import io.vertx.core.net.NetSocket;
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * with their offsets. The store decides the role; the replication verticle reports the rest.
  */
 public final class ReplicationState {
+
+    /** Created once, because a promotion needs a new ID even when clients have used up all file descriptors. */
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private String replid = newReplid();
     private String replid2 = StreamIdentity.NO_REPLID;
@@ -76,7 +79,8 @@ public final class ReplicationState {
 
     /** Returns a new replication ID: 40 random hexadecimal characters. */
     public static String newReplid() {
-        byte[] random = Entropy.bytes(20);
+        byte[] random = new byte[20];
+        RANDOM.nextBytes(random);
         return HexFormat.of().formatHex(random);
     }
 

@@ -49,7 +49,6 @@ public final class CompactionPolicy {
 
     private final Executor threads;
     private final Supplier<Result> collector;
-    private final Supplier<Result> restCollector;
     private final Runnable expander;
     private volatile boolean collecting;
     /** The result of the last compaction, until the next check consumes it. */
@@ -77,11 +76,9 @@ public final class CompactionPolicy {
     /**
      * @param threads runs a task off the event loop
      * @param collector compacts the heap and blocks until done
-     * @param restCollector the same, for an idle server
      * @param expander grows the heap for the young generation
      */
-    CompactionPolicy(Executor threads, Supplier<Result> collector, Supplier<Result> restCollector, Runnable expander) {
-        this.restCollector = restCollector;
+    CompactionPolicy(Executor threads, Supplier<Result> collector, Runnable expander) {
         this.expander = expander;
         this.threads = threads;
         this.collector = collector;
@@ -89,17 +86,10 @@ public final class CompactionPolicy {
 
     /** Returns the watch for this process. It never compacts if the GC would have to stop the world. */
     public static CompactionPolicy ofProcess() {
-        return HeapCompaction.CONCURRENT
-                ? new CompactionPolicy(
-                        task -> Thread.ofPlatform()
-                                .daemon()
-                                .name("vedette-garbage")
-                                .start(task),
-                        HeapCompaction::run,
-                        HeapCompaction::runAtRest,
-                        HeapCompaction::expand)
-                : new CompactionPolicy(
-                        task -> {}, HeapCompaction::run, HeapCompaction::runAtRest, HeapCompaction::expand);
+        Executor threads =
+                task -> Thread.ofPlatform().daemon().name("vedette-garbage").start(task);
+        return new CompactionPolicy(
+                HeapCompaction.CONCURRENT ? threads : task -> {}, HeapCompaction::run, HeapCompaction::expand);
     }
 
     /**
@@ -129,7 +119,7 @@ public final class CompactionPolicy {
             lingeringLooks = 0;
             restUsedBytes = collectedAtRest ? left.usedBytes() : 0;
             restCommittedBytes = left.committedBytes();
-            roomyBytes = collectedAtRest ? Long.MAX_VALUE : left.usedBytes() + HeapCompaction.YOUNG_BYTES;
+            roomyBytes = left.usedBytes() + HeapCompaction.YOUNG_BYTES;
             restDataBytes = Math.max(restDataBytes, dataBytes);
         } else if (quietLooks == QUIET_LOOKS
                 ? isWorthItAtRest(usedBytes, committedBytes, dataBytes)
@@ -192,7 +182,7 @@ public final class CompactionPolicy {
         collectedAtRest = atRest;
         threads.execute(() -> {
             try {
-                result = (atRest ? restCollector : collector).get();
+                result = collector.get();
             } finally {
                 collecting = false;
             }

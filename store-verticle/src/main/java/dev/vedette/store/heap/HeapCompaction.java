@@ -23,13 +23,6 @@ public final class HeapCompaction {
     public static final int YOUNG_BYTES = 16 << 20;
 
     private static final long SMALL_HEAP_BYTES = 32 << 20;
-    /** Below this heap usage, limiting the free heap costs more than it saves. */
-    private static final long TIGHT_BYTES_MIN = 128 << 20;
-
-    private static final int REST_FREE_PERCENT = 1;
-    private static final long LARGE_HEAP_BYTES = 1 << 30;
-    /** With less than 4% free, every young collection starts a marking cycle, which is slow in a large heap. */
-    private static final int LARGE_REST_FREE_PERCENT = 5;
 
     private static final int COLLECTIONS_MAX = 200;
     /**
@@ -55,30 +48,13 @@ public final class HeapCompaction {
     /** The heap size after a cycle. */
     public record Result(long usedBytes, long committedBytes) {}
 
-    /** Runs a cycle with the JVM's normal free-heap settings. */
-    public static Result run() {
-        FreeHeap.restore();
-        return cycle();
-    }
-
-    /**
-     * Runs a cycle that leaves almost no free heap. The limit stays in effect until {@link #expand} or {@link #run}.
-     */
-    public static Result runAtRest() {
-        long used = usedBytes();
-        if (used < TIGHT_BYTES_MIN) {
-            return run();
-        }
-        FreeHeap.limit(used < LARGE_HEAP_BYTES ? REST_FREE_PERCENT : LARGE_REST_FREE_PERCENT);
-        return cycle();
-    }
-
-    /** Runs a cycle without changing the free-heap settings. */
+    /** Runs a cycle for MEMORY PURGE. */
     public static void purge() {
-        cycle();
+        run();
     }
 
-    private static Result cycle() {
+    /** Runs a cycle, and blocks until it is done. */
+    static Result run() {
         System.gc();
         // Objects held by cleaners and weak references need a second round, which matters only in a small heap.
         int rounds = usedBytes() < SMALL_HEAP_BYTES ? 2 : 1;
@@ -94,7 +70,6 @@ public final class HeapCompaction {
      * of run time, but it grows immediately for a large array, which the next collection frees.
      */
     public static void expand() {
-        FreeHeap.restore();
         Runtime heap = Runtime.getRuntime();
         if (heap.maxMemory() - heap.totalMemory() > 2L * YOUNG_BYTES) {
             unusedFiller = new byte[YOUNG_BYTES];

@@ -1,9 +1,9 @@
 package dev.vedette.store.keyspace;
 
-import dev.vedette.store.machine.Entropy;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.security.SecureRandom;
 
 /**
  * The 64-bit key hash. It is seeded randomly per process to resist hash flooding.
@@ -16,7 +16,7 @@ public final class KeyHash {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private static final long SEED = longAt(Entropy.bytes(Long.BYTES), 0);
+    private static final long SEED = new SecureRandom().nextLong();
     private static final long MIX_A = 0xa0761d6478bd642fL;
     private static final long MIX_B = 0xe7037ed1a0b428dbL;
     private static final long MIX_C = 0x8ebc6af09c88c6e3L;

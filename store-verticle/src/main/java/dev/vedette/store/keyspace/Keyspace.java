@@ -141,15 +141,6 @@ public final class Keyspace {
         return sum(Database::cellBytes);
     }
 
-    /**
-     * Links the native calls that cells use, which would otherwise delay the first write by about 30 ms. Thread-safe.
-     */
-    public static void prepare() {
-        Cells trial = new Cells();
-        trial.allocate(1);
-        trial.close();
-    }
-
     /** Returns the resident bytes in free cells, which {@link #dataBytes} does not include. */
     public long freeCellBytes() {
         return sum(Database::freeCellBytes);

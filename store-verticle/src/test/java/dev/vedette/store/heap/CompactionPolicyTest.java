@@ -16,14 +16,7 @@ class CompactionPolicyTest {
     private Result result = new Result(0, 0);
     private long commands;
     private int expansions;
-    private int compactionsAtRest;
-    private final CompactionPolicy watch =
-            new CompactionPolicy(asked::add, () -> result, this::compactAtRest, () -> expansions++);
-
-    private Result compactAtRest() {
-        compactionsAtRest++;
-        return result;
-    }
+    private final CompactionPolicy watch = new CompactionPolicy(asked::add, () -> result, () -> expansions++);
 
     private void busy(long used, long data) {
         commands += 10_000;
@@ -133,20 +126,6 @@ class CompactionPolicyTest {
         finishOne(10, 14);
         rest(10, 14, 0);
         assertEquals(0, asked.size());
-    }
-
-    @Test
-    void tightensALargeHeapAtRestOnlyAndUntilLoadReturns() {
-        busy(3000, 2000);
-        finishOne(2010, 2200);
-        assertEquals(0, compactionsAtRest);
-        rest(2010, 2200, 2000);
-        finishOne(2010, 2100);
-        assertEquals(1, compactionsAtRest);
-        rest(2010, 2100, 2000);
-        busy(2100, 2000);
-        asked.forEach(Runnable::run);
-        assertEquals(1, expansions);
     }
 
     @Test
