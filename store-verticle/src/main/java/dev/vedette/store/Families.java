@@ -48,12 +48,16 @@ import dev.vedette.store.family.sortedset.GeoCommands;
 import dev.vedette.store.family.sortedset.SortedSetAlgebraCommands;
 import dev.vedette.store.family.sortedset.SortedSetCommands;
 import dev.vedette.store.family.sortedset.SortedSetRangeCommands;
+import dev.vedette.store.family.stream.IdempotencyCommands;
 import dev.vedette.store.family.stream.StreamClaims;
 import dev.vedette.store.family.stream.StreamCommands;
+import dev.vedette.store.family.stream.StreamDeletions;
 import dev.vedette.store.family.stream.StreamGroupCommands;
 import dev.vedette.store.family.stream.StreamInfo;
 import dev.vedette.store.family.stream.StreamReads;
+import dev.vedette.store.family.stream.StreamReleases;
 import dev.vedette.store.family.string.BitCommands;
+import dev.vedette.store.family.string.ComparisonCommands;
 import dev.vedette.store.family.string.HyperLogLogCommands;
 import dev.vedette.store.family.string.StringCommands;
 import dev.vedette.store.family.transaction.TransactionCommands;
@@ -79,6 +83,7 @@ final class Families {
 
     private static final List<List<Command>> BEFORE_SORT = List.of(
             StringCommands.FAMILY,
+            ComparisonCommands.FAMILY,
             BitCommands.FAMILY,
             HyperLogLogCommands.FAMILY,
             KeyCommands.FAMILY,
@@ -99,6 +104,9 @@ final class Families {
             StreamReads.FAMILY,
             StreamGroupCommands.FAMILY,
             StreamClaims.FAMILY,
+            StreamDeletions.FAMILY,
+            StreamReleases.FAMILY,
+            IdempotencyCommands.FAMILY,
             StreamInfo.FAMILY);
 
     private Families() {}

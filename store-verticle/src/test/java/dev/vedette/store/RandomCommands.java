@@ -52,9 +52,14 @@ public final class RandomCommands {
 
     /** Sends so many; the seed in a failure's text repeats it. */
     public void compare(Path folder, long seed, int count) throws Exception {
+        compare("redis-server", folder, seed, count);
+    }
+
+    /** Like {@link #compare(Path, long, int)}, with another server program. */
+    public void compare(String program, Path folder, long seed, int count) throws Exception {
         Random random = new Random(seed);
         MemoryClient ours = new MemoryServer("enable-debug-command yes").client();
-        try (RealRedis redis = RealRedis.start(folder);
+        try (RealRedis redis = RealRedis.startProgram(program, folder);
                 Socket socket = redis.connect()) {
             RespDecoder decoder = new RespDecoder();
             for (int i = 0; i < count; i++) {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -34,6 +35,12 @@ class TranscriptRedisIT {
 
     @TestFactory
     Stream<DynamicTest> transcripts() throws IOException, URISyntaxException {
+        return play("redis-server", folder, transcript -> transcript.servers().isEmpty());
+    }
+
+    /** Returns one test per selected transcript, which plays it to a fresh server started from the program. */
+    static Stream<DynamicTest> play(String program, Path folder, Predicate<Transcript> selected)
+            throws IOException, URISyntaxException {
         return Transcript.all()
                 .map(file -> {
                     try {
@@ -42,8 +49,7 @@ class TranscriptRedisIT {
                         throw new java.io.UncheckedIOException(e);
                     }
                 })
-                .filter(transcript ->
-                        !transcript.memoryOnly() && transcript.servers().isEmpty())
+                .filter(transcript -> !transcript.memoryOnly() && selected.test(transcript))
                 .map(transcript -> DynamicTest.dynamicTest(transcript.toString(), () -> {
                     Path own = Files.createTempDirectory(folder, "redis");
                     List<String> options = new ArrayList<>();
@@ -55,7 +61,7 @@ class TranscriptRedisIT {
                         options.add("--" + words.getFirst());
                         options.addAll(words.subList(1, words.size()));
                     }
-                    try (RealRedis redis = RealRedis.start(own, options.toArray(new String[0]));
+                    try (RealRedis redis = RealRedis.startProgram(program, own, options.toArray(new String[0]));
                             Real stage = new Real(redis, transcript.resp3())) {
                         transcript.play(stage);
                     }

@@ -25,7 +25,7 @@ public final class StreamInfo {
 
     private static final long SHOWN_COUNT = 10;
 
-    private static final List<Command> ALL_OF_XINFO = List.of(Command.command(
+    public static final List<Command> FAMILY = List.of(Command.command(
                     "xinfo", "Inspects streams, groups and consumers. See the subcommands.")
             .since("5.0.0")
             .complexity("Depends on the subcommand.")
@@ -49,15 +49,6 @@ public final class StreamInfo {
                                     "    Describe the stream.")
                             .group("stream")
                             .acl(AclCategory.STREAM)));
-
-    public static final List<Command> FAMILY = java.util.stream.Stream.of(
-                    ALL_OF_XINFO,
-                    StreamDeletions.FAMILY,
-                    StreamReleases.FAMILY,
-                    IdempotencyCommands.FAMILY,
-                    dev.vedette.store.family.string.ComparisonCommands.FAMILY)
-            .flatMap(List::stream)
-            .toList();
 
     private StreamInfo() {}
 
@@ -127,6 +118,10 @@ public final class StreamInfo {
         named(out, "max-deleted-entry-id", stream.maxDeletedId());
         named(out, "entries-added", stream.entriesAdded());
         named(out, "recorded-first-entry-id", stream.firstId());
+    }
+
+    private static void replyIdempotency(Call call, StreamValue stream) {
+        Replies out = call.out();
         StreamIdempotency state = stream.idempotency();
         boolean unset = state.durationSeconds() == 0;
         named(out, "idmp-duration", unset ? call.settings().streamIdmpDurationSeconds : state.durationSeconds());
@@ -141,6 +136,7 @@ public final class StreamInfo {
         Replies out = call.out();
         out.map(16);
         replyHead(call, stream);
+        replyIdempotency(call, stream);
         named(out, "groups", stream.groups().size());
         out.bulk("first-entry");
         replyOne(out, stream.cursor(StreamId.MIN, StreamId.MAX, false));
@@ -158,8 +154,14 @@ public final class StreamInfo {
 
     private static void replyFull(Call call, StreamValue stream, long count) {
         Replies out = call.out();
-        out.map(15);
+        // Redis 7.4 and Valkey have exactly nine fields here, so a stream that never used IDMP keeps that shape.
+        boolean idempotent =
+                stream.idempotency().added() > 0 || !stream.idempotency().isPlain();
+        out.map(idempotent ? 15 : 9);
         replyHead(call, stream);
+        if (idempotent) {
+            replyIdempotency(call, stream);
+        }
         out.bulk("entries");
         EntryReplies.entries(out, stream.cursor(StreamId.MIN, StreamId.MAX, false), count);
         out.bulk("groups");

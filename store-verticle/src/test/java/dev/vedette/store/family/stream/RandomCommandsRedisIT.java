@@ -15,7 +15,8 @@ class RandomCommandsRedisIT {
 
     private static final int COMMANDS = 6000;
 
-    private static final List<String> COMMANDS_TO_CHOOSE = List.of(
+    /** The commands that Redis 7.0 and later versions answer alike; {@link RandomCommandsLive} adds the rest. */
+    static final List<String> COMMANDS_TO_CHOOSE = List.of(
             "XADD key rising field value",
             "XADD key rising field value",
             "XADD key rising field value",
@@ -95,7 +96,7 @@ class RandomCommandsRedisIT {
         new RandomCommands(COMMANDS_TO_CHOOSE, this::argument, Set.of()).compare(folder, seed, COMMANDS);
     }
 
-    private byte[] argument(String kind, Random random) {
+    byte[] argument(String kind, Random random) {
         String text = switch (kind) {
             case "key" -> "key" + random.nextInt(3);
             case "rare" -> random.nextInt(8) == 0 ? "key" + random.nextInt(3) : "other";
