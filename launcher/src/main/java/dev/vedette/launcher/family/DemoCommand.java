@@ -3,6 +3,7 @@ package dev.vedette.launcher.family;
 import dev.vedette.launcher.caches.BackgroundBuild;
 import dev.vedette.launcher.caches.Kind;
 import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.node.Installation;
 import dev.vedette.launcher.node.Signals;
 import java.io.IOException;
@@ -129,6 +130,9 @@ public final class DemoCommand implements Callable<Integer> {
         new FamilyFiles(plan).prepare(fresh);
         CountDownLatch stop = new CountDownLatch(1);
         Signals.handle(signal -> stop.countDown(), "INT", "TERM", "HUP");
+        if (inProcess) {
+            ProcessLog.install(VedetteFamily.logOf(plan));
+        }
         try (Family family = inProcess
                         ? new VedetteFamily(plan)
                         : new ProcessFamily(plan, Installation.home(), this::ended);

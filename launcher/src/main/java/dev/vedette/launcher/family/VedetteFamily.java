@@ -9,7 +9,6 @@ import dev.vedette.launcher.cluster.Membership;
 import dev.vedette.launcher.family.FamilyPlan.Kind;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.node.Installation;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.SentinelNode;
@@ -39,7 +38,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a whole deployment inside this JVM, for tests and for {@code vedette demo --in-process}. The nodes use the same
- * configuration files as separate processes would. Each has its own event loop, and all share one Hazelcast member.
+ * configuration files as separate processes would. Each has its own event loop, and all share one Hazelcast member
+ * if there are sentinels or a console. Libraries log through the application's own logging.
+ *
+ * <p>New tests should use {@code dev.vedette:vedette-embedded}, which is isolated from the application's libraries.
  *
  * <pre>{@code
  * try (VedetteFamily family = VedetteFamily.start(FamilyPlan.onFreePorts(directory, 2, 3))) {
@@ -60,7 +62,7 @@ public final class VedetteFamily implements Family {
     private final NodeLog log;
     private final Map<Node, Running> nodes = new ConcurrentHashMap<>();
     private final Promise<ClusterMember> member = Promise.promise();
-    private final Membership membership;
+    private final @Nullable Membership membership;
 
     /** A started node. {@code shutdown} stops it and releases its event loop. */
     private static final class Running {
@@ -75,15 +77,16 @@ public final class VedetteFamily implements Family {
     /** Creates the deployment without starting any node. The plan's files must already exist. */
     VedetteFamily(FamilyPlan plan) throws IOException {
         this.plan = plan;
-        this.log = new NodeLog("family");
-        log.writeTo(plan.directory().resolve("log"));
-        ProcessLog.install(log);
-        this.membership = Membership.begin(
-                ClusterFile.read(plan.clusterConfig()).with(ClusterKeys.read(Map.of(), System.getenv())),
-                NodeVertx.options(1),
-                "",
-                log,
-                member::complete);
+        this.log = logOf(plan);
+        boolean clustered = plan.sentinels() > 0 || plan.consolePort() != 0;
+        this.membership = !clustered
+                ? null
+                : Membership.begin(
+                        ClusterFile.read(plan.clusterConfig()).with(ClusterKeys.read(Map.of(), System.getenv())),
+                        NodeVertx.options(1),
+                        "",
+                        log,
+                        member::complete);
     }
 
     /**
@@ -203,6 +206,13 @@ public final class VedetteFamily implements Family {
         return running;
     }
 
+    /** Returns the log for messages that belong to no single node. */
+    static NodeLog logOf(FamilyPlan plan) {
+        NodeLog familyLog = new NodeLog("family");
+        familyLog.writeTo(plan.directory().resolve("log"));
+        return familyLog;
+    }
+
     private static NodeLog logOf(Node node, String level) {
         NodeLog nodeLog = new NodeLog(node.name());
         nodeLog.setLevel(level);
@@ -249,7 +259,9 @@ public final class VedetteFamily implements Family {
         for (List<Node> kind : List.of(plan.sentinelNodes(), plan.consoles(), plan.servers())) {
             await(kind.stream().map(node -> end(nodes.remove(node))).toList());
         }
-        await(List.of(membership.end()));
+        if (membership != null) {
+            await(List.of(membership.end()));
+        }
     }
 
     private static Future<Void> end(@Nullable Running running) {

@@ -36,8 +36,11 @@ public final class JulBridge extends Handler {
 
     private JulBridge() {}
 
-    /** Replaces the default handlers of java.util.logging. Idempotent. */
+    /** Replaces the handlers of java.util.logging, unless the process belongs to another application. Idempotent. */
     public static synchronized void install() {
+        if (!ProcessLog.isInstalled()) {
+            return;
+        }
         Logger root = LogManager.getLogManager().getLogger("");
         for (Handler handler : root.getHandlers()) {
             if (handler instanceof JulBridge) {

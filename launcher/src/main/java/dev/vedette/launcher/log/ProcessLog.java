@@ -14,11 +14,14 @@ public final class ProcessLog {
 
     private static volatile Consumer<Throwable> failures = thrown -> {};
 
+    private static volatile boolean installed;
+
     private ProcessLog() {}
 
     /** Sends library messages to this log. Must be called before any Vert.x or Netty class is initialized. */
     public static void install(System.Logger log) {
         target = log;
+        installed = true;
         InternalLoggerFactory.setDefaultFactory(NettyLogger.FACTORY);
         System.setProperty("vertx.logger-delegate-factory-class-name", VertxLogger.Factory.class.getName());
     }
@@ -33,6 +36,11 @@ public final class ProcessLog {
         if (thrown != null) {
             failures.accept(thrown);
         }
+    }
+
+    /** Returns true if one of Vedette's programs owns this process, and false inside another application. */
+    public static boolean isInstalled() {
+        return installed;
     }
 
     static System.Logger target() {

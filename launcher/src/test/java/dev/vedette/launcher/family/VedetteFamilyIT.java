@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Program;
 import dev.vedette.testkit.TestClient;
 import java.nio.file.Path;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -22,6 +24,21 @@ class VedetteFamilyIT {
 
     private static String role(Node node) {
         return TestClient.list(node.port(), "ROLE").getFirst();
+    }
+
+    @Test
+    void leavesTheApplicationsLogHandlersAlone() throws Exception {
+        Program.Result result = Program.java(Application.class).in(directory).run();
+        assertEquals(0, result.status(), result.output());
+        assertTrue(result.err().contains("logged afterwards"), result.output());
+    }
+
+    static final class Application {
+        public static void main(String[] arguments) throws Exception {
+            VedetteFamily.start(FamilyPlan.onFreePorts(Path.of("").toAbsolutePath(), 0, 1))
+                    .close();
+            Logger.getLogger("shop").warning("logged afterwards");
+        }
     }
 
     @Test
