@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.vedette.store.machine.NativeAccess;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -45,7 +46,11 @@ final class SystemCollation implements Collation {
     /** Returns the locale's collation, or null if the C library lacks it. The native locale is never freed. */
     static @Nullable SystemCollation of(String name) {
         // Require glibc. Other C libraries accept any locale name and then sort by bytes.
-        if (Linker.nativeLinker().defaultLookup().find("gnu_get_libc_version").isEmpty()) {
+        if (!NativeAccess.ENABLED
+                || Linker.nativeLinker()
+                        .defaultLookup()
+                        .find("gnu_get_libc_version")
+                        .isEmpty()) {
             return null;
         }
         try (Arena arena = Arena.ofConfined()) {

@@ -1,11 +1,15 @@
 package dev.vedette.store.keyspace;
 
+import dev.vedette.store.machine.NativeAccess;
 import dev.vedette.store.machine.ProcessLimits;
 import dev.vedette.store.machine.SystemCall;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.ref.Cleaner;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A reserved off-heap address range, managed with mmap(2), mprotect(2) and madvise(2). Only written pages use memory.
@@ -15,13 +19,14 @@ import java.util.concurrent.Executors;
  * crash while the range is mapped. The range is unmapped by {@link #close} or when this object becomes unreachable.
  * Addresses are not bounds-checked; callers such as {@link Cells} must stay within the range.
  *
- * <p>Supported on Linux and macOS. On other systems, or if mmap fails, {@link #bytes} is 0.
+ * <p>Supported on Linux and macOS. On other systems, without {@link NativeAccess}, or if mmap fails, {@link #bytes} is 0.
  */
 final class NativeMemory {
 
-    /** A segment that spans the whole address space. */
+    /** A segment that spans the whole address space, or an empty one if no range can be reserved. */
     @SuppressWarnings("restricted")
-    static final MemorySegment ALL = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
+    static final MemorySegment ALL =
+            NativeAccess.ENABLED ? MemorySegment.NULL.reinterpret(Long.MAX_VALUE) : MemorySegment.NULL;
 
     /** The size and alignment of a huge page. */
     static final int HUGE_PAGE_BYTES = 2 << 20;
@@ -43,8 +48,6 @@ final class NativeMemory {
     private static final int MADV_NOHUGEPAGE = 15;
     private static final long FAILED = -1;
 
-    private static final Cleaner CLEANER = Cleaner.create();
-
     /** The system calls, linked lazily on the first reservation. */
     private static final class Calls {
         static final SystemCall MMAP = new SystemCall("mmap");
@@ -55,9 +58,14 @@ final class NativeMemory {
         private Calls() {}
     }
 
-    /** Holds the background thread that unmaps large ranges. */
+    /** Holds the background thread that unmaps large ranges. It ends when it is idle. */
     private static final class Returns {
-        static final ExecutorService THREAD = Executors.newSingleThreadExecutor(
+        static final ExecutorService THREAD = new ThreadPoolExecutor(
+                0,
+                1,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().daemon().name("vedette-memory").factory());
 
         private Returns() {}
@@ -69,6 +77,8 @@ final class NativeMemory {
         /** No byte beyond this offset was ever written. */
         volatile long usedBytes;
 
+        private final AtomicBoolean unmapped = new AtomicBoolean();
+
         Range(long from, long bytes) {
             this.from = from;
             this.bytes = bytes;
@@ -77,6 +87,9 @@ final class NativeMemory {
 
         @Override
         public void run() {
+            if (bytes == 0 || unmapped.getAndSet(true)) {
+                return;
+            }
             long used = usedBytes;
             for (long at = 0; !MAC && used > PIECE_BYTES && at < used; at += PIECE_BYTES) {
                 advise(from + at, Math.min(PIECE_BYTES, used - at), MADV_DONTNEED);
@@ -88,16 +101,22 @@ final class NativeMemory {
     private final Range range;
     private final long address;
     private final long bytes;
-    private final Cleaner.Cleanable mapped;
+    /** Unmaps the range once unreachable. Unlike a {@code Cleaner} of our own, an automatic arena needs no thread. */
+    @SuppressWarnings("unused")
+    private final MemorySegment lifetime;
+
     /** Length of the writable prefix of the range. */
     private long writableBytes;
 
+    @SuppressWarnings("restricted")
     private NativeMemory(Range range) {
         this.range = range;
         long aligned = range.from + HUGE_PAGE_BYTES - 1 & -HUGE_PAGE_BYTES;
         this.address = aligned;
         this.bytes = Math.max(0, range.bytes - HUGE_PAGE_BYTES);
-        this.mapped = CLEANER.register(this, range.bytes == 0 ? () -> {} : range);
+        this.lifetime = range.bytes == 0
+                ? MemorySegment.NULL
+                : MemorySegment.NULL.reinterpret(Arena.ofAuto(), unreachable -> range.run());
     }
 
     /**
@@ -105,7 +124,7 @@ final class NativeMemory {
      * fail. If the process has an address space limit, a range takes at most a quarter of the remaining space.
      */
     static NativeMemory reserve(long wanted) {
-        if (LINUX || MAC) {
+        if (NativeAccess.ENABLED && (LINUX || MAC)) {
             long most = ProcessLimits.addressBytesLeft() / 4;
             for (long bytes = Math.min(wanted, most & -RESERVED_BYTES_MIN); bytes >= RESERVED_BYTES_MIN; bytes /= 2) {
                 long from =
@@ -176,14 +195,16 @@ final class NativeMemory {
     void close(long usedBytes) {
         range.usedBytes = Math.min(range.bytes, usedBytes + HUGE_PAGE_BYTES);
         if (usedBytes <= AT_ONCE_BYTES_MAX) {
-            mapped.clean();
+            range.run();
         } else {
-            Returns.THREAD.execute(mapped::clean);
+            Returns.THREAD.execute(range);
         }
     }
 
     private static void advise(long from, long length, int advice) {
         // Ignore failure: it costs only speed or memory.
-        Calls.MADVISE.succeeds(from, length, advice);
+        if (length > 0) {
+            Calls.MADVISE.succeeds(from, length, advice);
+        }
     }
 }

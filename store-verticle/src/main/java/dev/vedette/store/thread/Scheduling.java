@@ -3,6 +3,7 @@ package dev.vedette.store.thread;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.vedette.store.machine.NativeAccess;
 import dev.vedette.store.machine.SystemCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -11,7 +12,7 @@ import java.lang.foreign.MemorySegment;
  * Adjusts the calling thread's time slice and niceness with sched_setattr(2). Threads that it starts later inherit the
  * settings. No privileges are needed.
  *
- * <p>Linux only. On other systems, or if the call is denied (seccomp), the methods do nothing; only latency is
+ * <p>Linux only. On other systems, without {@link NativeAccess}, or if the call is denied (seccomp), the methods do nothing; only latency is
  * affected.
  */
 public final class Scheduling {
@@ -121,7 +122,7 @@ public final class Scheduling {
     }
 
     private static int number(int amd64, int aarch64) {
-        if (!System.getProperty("os.name", "").equals("Linux")) {
+        if (!NativeAccess.ENABLED || !System.getProperty("os.name", "").equals("Linux")) {
             return UNKNOWN;
         }
         return switch (System.getProperty("os.arch", "")) {
