@@ -16,6 +16,11 @@ public interface ServerEnvironment extends Timers, ShutdownPort {
     /** Returns the wall-clock time in milliseconds. */
     long nowMillis();
 
+    /** See {@link ServerProcess#dataClockOffsetMillis}. */
+    default long dataClockOffsetMillis() {
+        return 0;
+    }
+
     /** Runs a task later on the event loop; may be called from any thread. */
     void later(Runnable task);
 

@@ -13,9 +13,17 @@ public interface ServerProcess {
     default void outOfMemory(OutOfMemoryError error) {}
 
     /**
+     * Returns how far the time for expiry, idle times, stream IDs and TIME is ahead of the wall clock. Timeouts and
+     * replication ignore it. Called for every batch of commands.
+     */
+    default long dataClockOffsetMillis() {
+        return 0;
+    }
+
+    /**
      * Called when the server has shut down or failed. The host must exit the process or undeploy the server.
      *
-     * @param status the exit status: 0 after a graceful shutdown, 1 after a failure
+     * @param status the exit status: 0 after a graceful shutdown, 1 after a failure, 139 after DEBUG SEGFAULT
      */
     void exit(int status);
 }

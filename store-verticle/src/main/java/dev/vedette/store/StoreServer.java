@@ -49,6 +49,7 @@ import dev.vedette.store.stats.ServerStats;
 import dev.vedette.store.sync.FullSync;
 import dev.vedette.store.sync.ReplicationInbox;
 import io.vertx.core.Context;
+import java.lang.invoke.MethodHandles;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +103,7 @@ public final class StoreServer {
             throws FatalConfigException {
         Keyspace keyspace = Keyspace.of(config.getInt("databases"), EmptyValues::of);
         ChangeStream changes = new ChangeStream(environment::changed);
-        Clock clock = new Clock(keyspace, environment::nowMillis, environment);
+        Clock clock = new Clock(keyspace, environment::nowMillis, environment::dataClockOffsetMillis, environment);
         instance = new Instance(config, log, clock, ReplicationState.newReplid());
         instance.settings.follow(keyspace);
         commandLogs = CommandLogs.of(config);
@@ -263,6 +264,15 @@ public final class StoreServer {
                 new FullSync(instance, dataset, scripting, roles, master, saving, appendOnly, loader, onGarbage);
         return new ReplicationInbox(
                 instance.clock, dataset, scripting, outbox, roles, reports, master, snapshots, fullSync, context);
+    }
+
+    /** Initializes the classes of most commands, which takes long without an AOT cache. Thread-safe. */
+    public static void loadCommands() {
+        try {
+            MethodHandles.lookup().ensureInitialized(Families.class);
+        } catch (IllegalAccessException samePackage) {
+            throw new AssertionError(samePackage);
+        }
     }
 
     /** Returns the replication position for a dump taken now, or null if the server takes no part in replication. */

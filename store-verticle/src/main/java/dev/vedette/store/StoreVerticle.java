@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -150,7 +151,11 @@ public final class StoreVerticle extends VerticleBase {
     }
 
     private void later(Runnable task) {
-        context.runOnContext(turn -> task.run());
+        try {
+            context.runOnContext(turn -> task.run());
+        } catch (RejectedExecutionException stopped) {
+            // A worker thread has outlived an embedded server's event loop.
+        }
     }
 
     /** Connects the server to this verticle's event loop and event bus. */
@@ -219,6 +224,16 @@ public final class StoreVerticle extends VerticleBase {
         }
 
         @Override
+        public long dataClockOffsetMillis() {
+            return process.dataClockOffsetMillis();
+        }
+
+        @Override
+        public void crash(int status) {
+            process.exit(status);
+        }
+
+        @Override
         public void abort() {
             process.exit(1);
         }
@@ -249,6 +264,27 @@ public final class StoreVerticle extends VerticleBase {
         serving.hangUp();
         return Future.join(stopped, serving.stopIoThreads(), listening.unregister())
                 .onComplete(done -> server().scripting.close());
+    }
+
+    /**
+     * Drops all clients and ends all background work without saving, as the exit of a process would. Call it on the event
+     * loop before undeploying a server that has not shut down.
+     */
+    public void halt() {
+        if (server != null && clients != null) {
+            clients.hangUp();
+            server.appendOnly.abandon();
+            server.saving.cancel();
+            server.snapshots.cancelAll();
+            server.scripting.abort();
+        }
+    }
+
+    /** Frees the data's off-heap memory ahead of the GC. Call it only after the event loop has terminated. */
+    public void release() {
+        if (server != null) {
+            server.dataset.keyspace.release();
+        }
     }
 
     private StoreServer server() {
@@ -358,6 +394,17 @@ public final class StoreVerticle extends VerticleBase {
         }
         commands.add(Args.of(ByteText.bytes(words)));
         return onLoop(session -> server().users.resetToDefaultUser(session), commands);
+    }
+
+    /**
+     * Runs commands in one session that no password or ACL rule restricts. Thread-safe.
+     *
+     * @return the raw RESP2 reply to the last command, or the first error
+     */
+    public Future<Buffer> administer(List<List<String>> commands) {
+        return onLoop(
+                session -> session.authenticated = true,
+                commands.stream().map(words -> Args.of(ByteText.bytes(words))).toList());
     }
 
     private Future<Buffer> onLoop(Consumer<Session> welcome, List<Args> commands) {

@@ -225,6 +225,11 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
         endStartUp(null);
     }
 
+    /** Turns the AOF off and ends its writer, because the server stops without a shutdown. Does not block. */
+    public void abandon() {
+        setEnabled(false);
+    }
+
     private void setEnabled(boolean enabled) {
         if (enabled == status.enabled) {
             return;

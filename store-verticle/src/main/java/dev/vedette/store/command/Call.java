@@ -184,6 +184,11 @@ public final class Call extends Request {
         return dataset.keyspace.nowMillis();
     }
 
+    @Override
+    public long wallMillis() {
+        return dataset.keyspace.wallMillis();
+    }
+
     public Keyspace keyspace() {
         return dataset.keyspace;
     }

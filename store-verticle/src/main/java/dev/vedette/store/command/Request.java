@@ -23,6 +23,9 @@ public abstract sealed class Request permits Call {
     /** Returns the time of the current command batch, in Unix milliseconds. */
     public abstract long nowMillis();
 
+    /** Returns the time for timeouts and statistics. Unlike {@link #nowMillis}, tests cannot advance it. */
+    public abstract long wallMillis();
+
     /** Returns the arguments, with the command name at index 0. */
     public Args args() {
         return args;
@@ -132,7 +135,7 @@ public abstract sealed class Request permits Call {
             fail("ERR timeout is out of range");
             return 0;
         }
-        return millis == 0 || millis > Long.MAX_VALUE / 2.0 ? Long.MAX_VALUE : nowMillis() + (long) millis;
+        return millis == 0 || millis > Long.MAX_VALUE / 2.0 ? Long.MAX_VALUE : wallMillis() + (long) millis;
     }
 
     /** Replies with the value of a string entry. */

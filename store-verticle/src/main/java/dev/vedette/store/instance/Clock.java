@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The server's wall-clock time in milliseconds. It is read once per command batch, so all commands in a batch see the
- * same time for key expiry. Thread: the store's event loop.
+ * same time for key expiry. The keyspace's time is ahead of it by an offset that only tests set. Thread: the store's event loop.
  */
 public final class Clock {
 
@@ -15,15 +15,17 @@ public final class Clock {
 
     private final Keyspace keyspace;
     private final LongSupplier wallMillis;
+    private final LongSupplier dataOffsetMillis;
     private final Timers timers;
     private final long startMillis;
     private LongConsumer onGap = gapMillis -> {};
     private long reportedAfterMillis = Long.MAX_VALUE;
 
     /** Creates a clock that stores the current time in the keyspace. */
-    public Clock(Keyspace keyspace, LongSupplier wallMillis, Timers timers) {
+    public Clock(Keyspace keyspace, LongSupplier wallMillis, LongSupplier dataOffsetMillis, Timers timers) {
         this.keyspace = keyspace;
         this.wallMillis = wallMillis;
+        this.dataOffsetMillis = dataOffsetMillis;
         this.timers = timers;
         this.startMillis = wallMillis.getAsLong();
         keyspace.setNowMillis(startMillis);
@@ -32,7 +34,7 @@ public final class Clock {
     /** Reads the wall clock and returns the time that subsequent commands see. */
     public long tick() {
         long now = wallMillis.getAsLong();
-        keyspace.setNowMillis(now);
+        keyspace.setClock(now, dataOffsetMillis.getAsLong());
         if (now > reportedAfterMillis) {
             long gapMillis = now - reportedAfterMillis + GAP_MILLIS;
             alive();
@@ -43,7 +45,7 @@ public final class Clock {
 
     /** Returns the time as of the last {@link #tick}. */
     public long nowMillis() {
-        return keyspace.nowMillis();
+        return keyspace.wallMillis();
     }
 
     /** Returns the server's start time in Unix milliseconds. */

@@ -2,7 +2,6 @@ package dev.vedette.store.instance;
 
 import dev.vedette.store.config.OutputLimits;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Access;
 import dev.vedette.store.keyspace.EvictionPolicy;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.NotifyClass;
@@ -149,7 +148,7 @@ public final class Settings {
         evictionPolicy = EvictionPolicy.of(maxMemoryPolicy);
         maxMemorySamples = clamped("maxmemory-samples");
         evictionTenacity = clamped("maxmemory-eviction-tenacity");
-        Access.configure(clamped("lfu-log-factor"), clamped("lfu-decay-time"));
+        keyspace.tuneLfu(clamped("lfu-log-factor"), clamped("lfu-decay-time"));
         keyspace.setLfu(evictionPolicy.isLfu());
     }
 

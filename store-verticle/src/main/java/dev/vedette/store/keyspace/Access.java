@@ -12,16 +12,8 @@ public final class Access {
 
     private static final int BITS = 0xffffff;
     private static final int COUNTER_START = 5;
-    private static volatile int lfuLogFactor = 10;
-    private static volatile int lfuDecayMinutes = 1;
 
     private Access() {}
-
-    /** Sets lfu-log-factor and lfu-decay-time. */
-    public static void configure(int logFactor, int decayMinutes) {
-        lfuLogFactor = logFactor;
-        lfuDecayMinutes = decayMinutes;
-    }
 
     /** Returns the access bits for a new entry. */
     public static int fresh(long nowMillis, boolean lfu) {
@@ -29,14 +21,15 @@ public final class Access {
     }
 
     /** Returns the access bits updated for one access. */
-    public static int used(int access, long nowMillis, boolean lfu) {
-        if (!lfu) {
+    public static int used(int access, Keyspace keyspace) {
+        long nowMillis = keyspace.nowMillis();
+        if (!keyspace.isLfu()) {
             return (int) (nowMillis / 1000) & BITS;
         }
-        int counter = counter(access, nowMillis);
+        int counter = counter(access, nowMillis, keyspace.lfuDecayMinutes());
         if (counter < 255) {
             int above = Math.max(0, counter - COUNTER_START);
-            if (ThreadLocalRandom.current().nextDouble() < 1.0 / (above * (double) lfuLogFactor + 1)) {
+            if (ThreadLocalRandom.current().nextDouble() < 1.0 / (above * (double) keyspace.lfuLogFactor() + 1)) {
                 counter++;
             }
         }
@@ -44,14 +37,13 @@ public final class Access {
     }
 
     /** Returns the LFU counter, decayed by the time since the last access (OBJECT FREQ). */
-    public static int counter(int access, long nowMillis) {
+    public static int counter(int access, long nowMillis, int decayMinutes) {
         int minutes = (int) (nowMillis / 60_000 & 0xffff) - (access >>> 8);
         if (minutes < 0) {
             minutes += 0x10000;
         }
-        int decay = lfuDecayMinutes;
         int counter = access & 0xff;
-        return decay == 0 ? counter : Math.max(0, counter - minutes / decay);
+        return decayMinutes == 0 ? counter : Math.max(0, counter - minutes / decayMinutes);
     }
 
     /** Returns the seconds since the last access under LRU (OBJECT IDLETIME). */

@@ -173,7 +173,7 @@ public final class Database {
             return;
         }
         int before = segment.access(slot);
-        int access = Access.used(before, keyspace.nowMillis(), keyspace.isLfu());
+        int access = Access.used(before, keyspace);
         if (access != before) {
             segment.setAccess(slot, access);
         }
@@ -374,7 +374,7 @@ public final class Database {
     /** Returns the access bits for a new value. Under LFU, an overwritten key keeps its counter. */
     private int freshAccess(Segment segment, int slot) {
         return keyspace.isLfu() && slot >= 0
-                ? Access.used(segment.access(slot), keyspace.nowMillis(), true)
+                ? Access.used(segment.access(slot), keyspace)
                 : Access.fresh(keyspace.nowMillis(), keyspace.isLfu());
     }
 

@@ -69,10 +69,12 @@ public enum EvictionPolicy {
      * Returns the eviction score; higher scores are evicted first. The score drops only when the entry is accessed or
      * modified.
      */
-    long score(Object entry, long nowMillis) {
+    long score(Object entry, Keyspace keyspace) {
+        long nowMillis = keyspace.nowMillis();
         return switch (order) {
             case IDLE -> Access.idleSeconds(Entries.access(entry), nowMillis);
-            case FREQUENCY -> FREQUENCY_MAX - Access.counter(Entries.access(entry), nowMillis);
+            case FREQUENCY ->
+                FREQUENCY_MAX - Access.counter(Entries.access(entry), nowMillis, keyspace.lfuDecayMinutes());
             case TTL -> Long.MAX_VALUE - Entries.expireAt(entry);
             case NONE, RANDOM -> 0;
         };

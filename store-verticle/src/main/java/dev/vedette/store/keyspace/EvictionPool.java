@@ -78,7 +78,6 @@ public final class EvictionPool {
 
     /** Samples each database into the pool. Returns false if no entry is evictable. */
     private boolean sample(Keyspace keyspace, EvictionPolicy policy, int samples) {
-        long now = keyspace.nowMillis();
         boolean any = false;
         for (int i = 0; i < keyspace.databaseCount(); i++) {
             Database database = keyspace.database(i);
@@ -86,7 +85,7 @@ public final class EvictionPool {
                     ThreadLocalRandom.current(),
                     samples,
                     policy.isOnlyWithTtl(),
-                    entry -> addCandidate(policy.score(entry, now), database, entry));
+                    entry -> addCandidate(policy.score(entry, keyspace), database, entry));
         }
         return any;
     }
@@ -124,7 +123,7 @@ public final class EvictionPool {
             byte[] key = keys[count];
             Database database = keyspace.database(databases[count]);
             Object entry = database.peekRaw(key, 0, key.length);
-            if (entry != null && policy.admits(entry) && policy.score(entry, keyspace.nowMillis()) >= scores[count]) {
+            if (entry != null && policy.admits(entry) && policy.score(entry, keyspace) >= scores[count]) {
                 return new Victim(database, key);
             }
         }

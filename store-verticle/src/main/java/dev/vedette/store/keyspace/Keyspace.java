@@ -23,7 +23,10 @@ public final class Keyspace {
     private KeyspaceListener listener = KeyspaceListener.NONE;
     private ExpiryMode expiryMode = ExpiryMode.DELETE;
     private long nowMillis = System.currentTimeMillis();
+    private long clockOffsetMillis;
     private boolean lfu;
+    private int lfuLogFactor = 10;
+    private int lfuDecayMinutes = 1;
     private long snapshotNumber;
     /** The active snapshots, oldest first. */
     private final List<KeyspaceSnapshot> snapshots = new ArrayList<>();
@@ -263,6 +266,37 @@ public final class Keyspace {
     /** See {@link #isLfu}. */
     public void setLfu(boolean lfu) {
         this.lfu = lfu;
+    }
+
+    /** Sets lfu-log-factor and lfu-decay-time. */
+    public void tuneLfu(int logFactor, int decayMinutes) {
+        lfuLogFactor = logFactor;
+        lfuDecayMinutes = decayMinutes;
+    }
+
+    int lfuLogFactor() {
+        return lfuLogFactor;
+    }
+
+    /** Returns lfu-decay-time. */
+    public int lfuDecayMinutes() {
+        return lfuDecayMinutes;
+    }
+
+    /** Returns how far {@link #nowMillis} is ahead of the wall clock. It is 0 unless a test has advanced the clock. */
+    public long clockOffsetMillis() {
+        return clockOffsetMillis;
+    }
+
+    /** Sets {@link #nowMillis} to the wall-clock time plus an offset. */
+    public void setClock(long wallMillis, long offsetMillis) {
+        clockOffsetMillis = offsetMillis;
+        setNowMillis(wallMillis + offsetMillis);
+    }
+
+    /** Returns {@link #nowMillis} without the offset, for timeouts and statistics. */
+    public long wallMillis() {
+        return nowMillis - clockOffsetMillis;
     }
 
     // ------------------------------------------------------------------ snapshot

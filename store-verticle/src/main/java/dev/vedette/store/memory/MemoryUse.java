@@ -63,7 +63,7 @@ public final class MemoryUse {
         if (usedBytes() <= limit) {
             return 0;
         }
-        if (usedBytes() - clientBytes() <= limit && clients.measuredMillis() != keyspace.nowMillis()) {
+        if (usedBytes() - clientBytes() <= limit && clients.measuredMillis() != keyspace.wallMillis()) {
             // Remeasure first, so that no key is evicted because of client buffers that have since drained.
             clients.measure();
         }

@@ -25,6 +25,7 @@ record DumpStyle(
         boolean compression,
         boolean checksum,
         EntryWriter.Usage usage,
+        int lfuDecayMinutes,
         long nowMillis,
         long usedMemoryBytes,
         @Nullable ReplicationPoint point,
@@ -46,7 +47,8 @@ record DumpStyle(
                 config.getBool("rdbcompression"),
                 config.getBool("rdbchecksum"),
                 EntryWriter.Usage.of(config.getString("maxmemory-policy")),
-                environment.wallMillis().getAsLong(),
+                keyspace.lfuDecayMinutes(),
+                environment.wallMillis().getAsLong() + keyspace.clockOffsetMillis(),
                 environment.usedMemoryBytes().getAsLong(),
                 point,
                 keyspace.hasExpiringFields(),
@@ -62,6 +64,7 @@ record DumpStyle(
                 compression,
                 checksum,
                 usage,
+                lfuDecayMinutes,
                 nowMillis,
                 usedMemoryBytes,
                 point,
@@ -82,7 +85,7 @@ record DumpStyle(
     }
 
     EntryWriter entries(RdbWriter out) {
-        return new EntryWriter(out, usage, nowMillis);
+        return new EntryWriter(out, usage, lfuDecayMinutes, nowMillis);
     }
 
     /** Applies rdb-key-save-delay after the given number of keys. */

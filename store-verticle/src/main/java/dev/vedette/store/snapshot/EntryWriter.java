@@ -39,11 +39,13 @@ public final class EntryWriter {
 
     private final RdbWriter out;
     private final Usage usage;
+    private final int lfuDecayMinutes;
     private final long nowMillis;
 
-    EntryWriter(RdbWriter out, Usage usage, long nowMillis) {
+    EntryWriter(RdbWriter out, Usage usage, int lfuDecayMinutes, long nowMillis) {
         this.out = out;
         this.usage = usage;
+        this.lfuDecayMinutes = lfuDecayMinutes;
         this.nowMillis = nowMillis;
     }
 
@@ -55,7 +57,7 @@ public final class EntryWriter {
         }
         switch (usage) {
             case IDLE -> out.idleSeconds(Access.idleSeconds(Entries.access(entry), nowMillis));
-            case FREQUENCY -> out.frequency(Access.counter(Entries.access(entry), nowMillis));
+            case FREQUENCY -> out.frequency(Access.counter(Entries.access(entry), nowMillis, lfuDecayMinutes));
             case NOTHING -> {}
         }
         byte[] key = Entries.keyArray(entry);

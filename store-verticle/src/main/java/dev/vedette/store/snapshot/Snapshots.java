@@ -167,6 +167,11 @@ public final class Snapshots {
         }
     }
 
+    /** Cancels all snapshots, because the server stops. */
+    public void cancelAll() {
+        Map.copyOf(active).values().forEach(one -> one.cancel.run());
+    }
+
     /** Aborts streamed snapshots after FLUSHALL has made them obsolete. Their replicas are notified and retry. */
     public void afterFlushAll() {
         for (Map.Entry<Long, Active> one : Map.copyOf(active).entrySet()) {

@@ -245,7 +245,7 @@ public final class ClientCommands {
     // ------------------------------------------------------------------ INFO and LIST
 
     private static void info(Call call) {
-        verbatim(call, ClientLine.of(call.session(), call.nowMillis(), call.args()) + "\n");
+        verbatim(call, ClientLine.of(call.session(), call.wallMillis(), call.args()) + "\n");
     }
 
     private static void verbatim(Call call, String text) {
@@ -262,7 +262,7 @@ public final class ClientCommands {
     }
 
     private static void describe(Call call, Session session, StringBuilder lines) {
-        long now = call.nowMillis();
+        long now = call.wallMillis();
         lines.append(session == call.session() ? ClientLine.of(session, now, call.args()) : ClientLine.of(session, now))
                 .append('\n');
     }
@@ -354,10 +354,10 @@ public final class ClientCommands {
         }
         if (millis < 0) {
             call.fail("ERR timeout is negative");
-        } else if (millis > Long.MAX_VALUE - call.nowMillis()) {
+        } else if (millis > Long.MAX_VALUE - call.wallMillis()) {
             call.fail("ERR timeout is out of range");
         } else {
-            long until = millis == 0 ? 0 : call.nowMillis() + millis;
+            long until = millis == 0 ? 0 : call.wallMillis() + millis;
             clients.pauses.begin(Pauses.Purpose.CLIENT_COMMAND, until, all);
             call.out().ok();
         }

@@ -80,11 +80,11 @@ final class ClientFilter {
             }
             case "maxage" -> {
                 long seconds = seconds(name, i + 1);
-                filters.put(name, session -> (call.nowMillis() - session.createdMillis) / 1000 >= seconds);
+                filters.put(name, session -> (call.wallMillis() - session.createdMillis) / 1000 >= seconds);
             }
             case "idle" -> {
                 long seconds = seconds(name, i + 1);
-                filters.put(name, session -> (call.nowMillis() - session.lastInteractionMillis) / 1000 >= seconds);
+                filters.put(name, session -> (call.wallMillis() - session.lastInteractionMillis) / 1000 >= seconds);
             }
             default -> {
                 boolean negated = name.startsWith(NOT);

@@ -345,7 +345,11 @@ public final class KeyCommands {
     private static void objectFreq(Call call) {
         object(call, (c, entry) -> {
             if (c.keyspace().isLfu()) {
-                c.out().integer(Access.counter(Entries.access(entry), c.nowMillis()));
+                c.out()
+                        .integer(Access.counter(
+                                Entries.access(entry),
+                                c.nowMillis(),
+                                c.keyspace().lfuDecayMinutes()));
             } else {
                 c.fail(NOT_LFU);
             }

@@ -154,6 +154,11 @@ public final class Shutdown {
         instance.clock.after(CHECK_MILLIS, this::check);
     }
 
+    /** Ends the server at once without saving, as DEBUG SEGFAULT does. Returns only if the server is embedded. */
+    public void crash(int status) {
+        port.crash(status);
+    }
+
     /** Returns true if a shutdown is in progress or has completed. */
     public boolean isStarted() {
         return deadlineMillis != 0 || completed;

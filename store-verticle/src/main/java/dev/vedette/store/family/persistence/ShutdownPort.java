@@ -11,6 +11,11 @@ public interface ShutdownPort {
      */
     void end();
 
+    /** Ends the server at once with the given exit status, without saving. */
+    default void crash(int status) {
+        end();
+    }
+
     /** Called when a shutdown was aborted or could not save the data. The server keeps running. */
     default void cancelled() {}
 }

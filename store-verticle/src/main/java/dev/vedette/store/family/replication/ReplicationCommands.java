@@ -233,7 +233,7 @@ public final class ReplicationCommands {
         if (!call.failed() && timeoutMillis < 0) {
             call.fail("ERR timeout is negative");
         }
-        long deadline = call.nowMillis() + timeoutMillis;
+        long deadline = call.wallMillis() + timeoutMillis;
         if (!call.failed() && deadline < 0) {
             call.fail("ERR timeout is out of range");
         }
@@ -498,7 +498,7 @@ public final class ReplicationCommands {
                 return;
             }
         }
-        String refusal = refusal(call, host, port, timeoutMillis, force);
+        String refusal = refusal(host, port, timeoutMillis, force);
         if (refusal != null) {
             call.fail(refusal);
             return;
@@ -507,7 +507,7 @@ public final class ReplicationCommands {
         failover.begin(host, port, timeoutMillis, force);
     }
 
-    private @Nullable String refusal(Call call, @Nullable String host, int port, long timeoutMillis, boolean force) {
+    private @Nullable String refusal(@Nullable String host, int port, long timeoutMillis, boolean force) {
         ReplicationState state = dataset.replication;
         if (failover.isInProgress()) {
             return "ERR FAILOVER already in progress.";

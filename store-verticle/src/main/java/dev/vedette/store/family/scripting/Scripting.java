@@ -502,6 +502,14 @@ public final class Scripting implements Scripts {
         }
     }
 
+    /** Stops the running script even if it has written, because the data is about to be discarded. */
+    public void abort() {
+        ScriptRun run = current;
+        if (run != null) {
+            run.killed = true;
+        }
+    }
+
     /**
      * Implements SCRIPT KILL and FUNCTION KILL.
      *

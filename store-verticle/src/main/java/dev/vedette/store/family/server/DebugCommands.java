@@ -98,6 +98,7 @@ public final class DebugCommands {
     private final Instance instance;
     private final Dataset dataset;
     private final Watches watches;
+    private final Shutdown shutdown;
     private final Map<String, Sub> subcommands = new HashMap<>();
 
     public DebugCommands(
@@ -114,6 +115,7 @@ public final class DebugCommands {
         this.instance = instance;
         this.dataset = dataset;
         this.watches = watches;
+        this.shutdown = shutdown;
         int any = Integer.MAX_VALUE;
         sub("help", 2, 2, call -> Help.write(call.out(), "debug", HELP));
         sub("digest", 2, 2, call -> call.out().simple(DatasetDigest.of(call.keyspace())));
@@ -124,9 +126,9 @@ public final class DebugCommands {
         sub("listpack", 3, 3, this::listpack);
         sub("log", 3, 3, this::log);
         sub("object", 3, 3, DebugCommands::object);
-        sub("panic", 2, any, call -> crash(call, "DEBUG PANIC"));
-        sub("assert", 2, any, call -> crash(call, "DEBUG ASSERT"));
-        sub("segfault", 2, any, call -> crash(call, "crashed by signal: 11, DEBUG SEGFAULT"));
+        sub("panic", 2, any, call -> crash("DEBUG PANIC"));
+        sub("assert", 2, any, call -> crash("DEBUG ASSERT"));
+        sub("segfault", 2, any, call -> crash("crashed by signal: 11, DEBUG SEGFAULT"));
         sub("populate", 3, 5, this::populate);
         sub("protocol", 3, 3, DebugCommands::protocol);
         sub("quicklist", 3, 4, this::quicklist);
@@ -261,7 +263,7 @@ public final class DebugCommands {
             call.fail("ERR Not a listpack encoded object.");
             return;
         }
-        logValue(call, entry);
+        logValue(entry);
         call.out().simple("Listpack structure printed on stdout");
     }
 
@@ -274,11 +276,11 @@ public final class DebugCommands {
             call.fail("ERR Not a quicklist encoded object.");
             return;
         }
-        logValue(call, entry);
+        logValue(entry);
         call.out().simple("Quicklist structure printed on stdout");
     }
 
-    private void logValue(Call call, Object entry) {
+    private void logValue(Object entry) {
         Value value = Entries.value(entry);
         instance.log.log(
                 System.Logger.Level.INFO,
@@ -379,10 +381,10 @@ public final class DebugCommands {
         call.out().ok();
     }
 
-    private void crash(Call call, String what) {
+    private void crash(String what) {
         instance.log.log(
                 System.Logger.Level.ERROR, "=== VEDETTE BUG REPORT START === " + RedisVersion.TEXT + " " + what);
-        Runtime.getRuntime().halt(SEGFAULT_STATUS);
+        shutdown.crash(SEGFAULT_STATUS);
     }
 
     private static void stringMatch(Call call) {

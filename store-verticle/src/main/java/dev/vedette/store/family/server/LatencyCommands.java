@@ -143,7 +143,7 @@ public final class LatencyCommands {
             call.fail("ERR No samples available for event '" + name + "'");
             return;
         }
-        text(call, LatencyReport.graph(name, event, call.nowMillis() / 1000));
+        text(call, LatencyReport.graph(name, event, call.wallMillis() / 1000));
     }
 
     private void latencyDoctor(Call call) {

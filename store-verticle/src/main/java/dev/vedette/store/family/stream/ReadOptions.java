@@ -84,11 +84,11 @@ final class ReadOptions {
         long millis = call.integerArg(arg, "ERR timeout is not an integer or out of range");
         if (millis < 0) {
             call.fail("ERR timeout is negative");
-        } else if (millis > Long.MAX_VALUE - call.nowMillis()) {
+        } else if (millis > Long.MAX_VALUE - call.wallMillis()) {
             call.fail("ERR timeout is out of range");
         }
         blocks = true;
-        deadlineMillis = millis == 0 || millis > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : call.nowMillis() + millis;
+        deadlineMillis = millis == 0 || millis > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : call.wallMillis() + millis;
     }
 
     private void claim(Call call, int arg) {
