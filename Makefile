@@ -3,6 +3,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
+.PHONY: test-embedded-soak bench-embedded
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
@@ -49,6 +50,10 @@ test-hosts: ## Test network partitions between three simulated hosts. Needs root
 test-model: ## Check 1,000 seeded sequences of operator actions against a model; 5 min. SEED=42 replays one.
 	@$(MAKE) test-one T=OperatorActionsIT \
 		ARGS="$(if $(SEED),-Dvedette.model.seed=$(SEED) -Dvedette.model.sequences=1,-Dvedette.model.sequences=1000)"
+
+test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rounds of kill, partition and heal; 7 min.
+	@$(MAKE) test-one T=LeakSoakIT ARGS=-Dvedette.soak.starts=500
+	@$(MAKE) test-one T=FailoverSoakIT ARGS=-Dvedette.soak.rounds=100
 
 try-alerts: ## Check that each Prometheus alert rule fires. Needs Prometheus; 2 min.
 	promtool test rules examples/monitoring/alerts-test.yml
@@ -115,6 +120,10 @@ bench-first-calls: ## Latency of each command's first call; 5 min. Writes docs/b
 
 bench-console: ## Browser CPU for a console tab with 50 servers; 4 min.
 	bench/console.py
+
+bench-embedded: ## Cost of a JUnit class, beside jedis-mock and embedded-redis; 3 min. ARGS="--rounds 1".
+	$(MVN) -q -Dquick -DskipTests -pl embedding/junit5 -am package
+	bench/embedded.py $(ARGS)
 
 bench-start: ## Time from exec to the first PONG, and idle CPU.
 	bench/start.py

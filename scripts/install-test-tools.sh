@@ -11,6 +11,8 @@ for pair in make:make redis-server:redis-server redis-sentinel:redis-sentinel re
     python3:python3 flake8:flake8 mypy:mypy shellcheck:shellcheck; do
   PATH=$PATH:/usr/sbin:/sbin command -v "${pair%%:*}" > /dev/null || missing="$missing ${pair##*:}"
 done
+# The examples of the JUnit extension are also built on JDK 17.
+[ -n "${JAVA17_HOME:-}" ] || ls /usr/lib/jvm/*-17-*/bin/javac > /dev/null 2>&1 || missing="$missing openjdk-17-jdk-headless"
 need_npm=
 [ -d "$VEDETTE_TOOLS/npm" ] || need_npm=yes
 need_actionlint=

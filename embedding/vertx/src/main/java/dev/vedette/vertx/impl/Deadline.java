@@ -1,0 +1,75 @@
+package dev.vedette.vertx.impl;
+
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Bounds blocking waits. They ignore interrupts but keep the thread's flag, so that a test that has timed out can still
+ * close its deployment.
+ */
+final class Deadline {
+
+    private final long millis;
+    private final long endNanos;
+
+    Deadline(long millis) {
+        this.millis = millis;
+        this.endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    private interface Wait<T> {
+        T run(long nanos) throws InterruptedException, ExecutionException, TimeoutException;
+    }
+
+    boolean hasPassed() {
+        return System.nanoTime() - endNanos > 0;
+    }
+
+    <T> T await(Future<T> future) throws IOException {
+        return await(future.toCompletionStage().toCompletableFuture());
+    }
+
+    <T> T await(CompletableFuture<T> future) throws IOException {
+        return uninterruptibly(nanos -> future.get(nanos, TimeUnit.NANOSECONDS));
+    }
+
+    void join(Thread thread) throws IOException {
+        if (!uninterruptibly(nanos -> thread.join(Duration.ofNanos(nanos)))) {
+            throw new IOException("the thread " + thread.getName() + " has not ended after " + millis + " ms");
+        }
+    }
+
+    void sleep(long sleepMillis) throws IOException {
+        uninterruptibly(nanos -> {
+            Thread.sleep(sleepMillis);
+            return true;
+        });
+    }
+
+    private <T> T uninterruptibly(Wait<T> wait) throws IOException {
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return wait.run(endNanos - System.nanoTime());
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new IOException(cause instanceof Error ? cause.toString() : cause.getMessage(), cause);
+        } catch (TimeoutException e) {
+            throw new IOException("timed out after " + millis + " ms", e);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package dev.vedette.vertx.impl;
+
+import dev.vedette.store.StoreServer;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Starts, resets and closes the nodes of one plan. Methods block. Not thread-safe. */
+final class Deployment {
+
+    private static final long POLL_MILLIS = 5;
+
+    /** A group that takes longer to recover is recreated. That is quicker, but disconnects all clients. */
+    private static final long RECOVERY_MILLIS_MAX = 10_000;
+
+    private final Plan plan;
+    private final Partitions partitions = new Partitions();
+    private final AtomicLong clockOffsetMillis = new AtomicLong();
+    private final Node.Shared shared;
+    private final List<Node> servers = new ArrayList<>();
+    private final List<Node> sentinels = new ArrayList<>();
+    private final Topology topology;
+    private @Nullable Path temporaryDirectory;
+    private boolean started;
+    /** The master when the deployment was last found stable. */
+    private @Nullable Node stableMaster;
+
+    private interface Check {
+        void run() throws IOException;
+    }
+
+    Deployment(Plan plan, Function<String, System.Logger> loggers) {
+        this.plan = plan;
+        this.shared = new Node.Shared(partitions, loggers, clockOffsetMillis::get);
+        this.topology = new Topology(plan, servers, sentinels, partitions);
+    }
+
+    Plan plan() {
+        return plan;
+    }
+
+    Partitions partitions() {
+        return partitions;
+    }
+
+    /** Returns the servers, then the sentinels. */
+    List<Node> nodes() {
+        return Stream.concat(servers.stream(), sentinels.stream()).toList();
+    }
+
+    /** Starts all nodes. The deployment must be closed even if this fails. */
+    void open() throws IOException {
+        Path directory;
+        if (plan.directory().isEmpty()) {
+            directory = Files.createTempDirectory("vedette-");
+            temporaryDirectory = directory;
+        } else {
+            directory = Path.of(plan.directory());
+        }
+        for (int i = 0; i <= plan.replicas(); i++) {
+            Path own = directory.resolve("server-" + i);
+            if (Files.exists(own) && plan.replicas() > 0 || i == 0 && Files.exists(directory.resolve("server-1"))) {
+                throw new IllegalArgumentException(
+                        directory + " holds the files of an earlier deployment. Only a single"
+                                + " server can continue from its own files; delete them or choose another directory.");
+            }
+            servers.add(new Node(false, new ReservedPort(i == 0 ? plan.port() : 0), own, shared));
+        }
+        for (int i = 0; i < plan.sentinels(); i++) {
+            sentinels.add(new Node(true, new ReservedPort(0), directory.resolve("sentinel-" + i), shared));
+        }
+        create();
+        started = true;
+    }
+
+    /** Sentinels start last, so that their first INFO shows working replicas and no node is marked as down. */
+    private void create() throws IOException {
+        Deadline deadline = plan.deadline();
+        Node master = servers.getFirst();
+        stableMaster = master;
+        for (Node server : servers) {
+            server.writeConfig(plan.serverText(server, master));
+        }
+        for (Node sentinel : sentinels) {
+            sentinel.writeConfig(plan.sentinelText(sentinel, servers, sentinels));
+        }
+        master.start();
+        StoreServer.loadCommands(); // in parallel with the master's thread, which is loading Vert.x
+        master.awaitStarted(deadline);
+        start(servers.subList(1, servers.size()), deadline);
+        if (servers.size() > 1) {
+            await(() -> topology.checkReplication(master), deadline);
+        }
+        if (!sentinels.isEmpty()) {
+            start(sentinels, deadline);
+            await(this::checkStable, deadline);
+        }
+    }
+
+    private static void start(List<Node> nodes, Deadline deadline) throws IOException {
+        for (Node node : nodes) {
+            node.start();
+        }
+        for (Node node : nodes) {
+            node.awaitStarted(deadline);
+        }
+    }
+
+    void kill(List<Node> nodes) throws IOException {
+        nodes.forEach(Node::kill);
+        Deadline deadline = plan.deadline();
+        for (Node node : nodes) {
+            node.awaitEnded(deadline);
+        }
+    }
+
+    void restart(List<Node> nodes) throws IOException {
+        kill(nodes);
+        start(nodes, plan.deadline());
+    }
+
+    private static void await(Check check, Deadline deadline) throws IOException {
+        while (true) {
+            try {
+                check.run();
+                return;
+            } catch (IOException unmet) {
+                if (deadline.hasPassed()) {
+                    throw new IOException("The deployment did not become stable in time: " + unmet.getMessage(), unmet);
+                }
+            }
+            deadline.sleep(POLL_MILLIS);
+        }
+    }
+
+    Node stableMaster() {
+        return Objects.requireNonNull(stableMaster, "not open");
+    }
+
+    Node master() {
+        return servers.size() == 1 ? servers.getFirst() : topology.master(stableMaster());
+    }
+
+    /** Throws an IOException that names the first reason why the deployment is not stable. */
+    void checkStable() throws IOException {
+        checkStable(master());
+    }
+
+    private void checkStable(Node master) throws IOException {
+        topology.checkReplication(master);
+        topology.checkSentinels(master);
+        stableMaster = master;
+    }
+
+    /** Like {@link #checkStable()}, but also requires a new master. */
+    void checkFailover() throws IOException {
+        Node master = master();
+        if (master.equals(stableMaster)) {
+            throw new IOException("the sentinels still announce the " + master + ". A failover needs a failed master,"
+                    + " a majority of the sentinels, and a replica that they can reach.");
+        }
+        topology.checkMajority(master);
+        checkStable(master);
+    }
+
+    void setClockOffset(long millis) {
+        clockOffsetMillis.set(millis);
+    }
+
+    void reset() throws IOException {
+        setClockOffset(0);
+        for (Node node : nodes()) {
+            partitions.heal(node.port());
+            node.resume();
+        }
+        try {
+            restart(nodes().stream().filter(node -> !node.isRunning()).toList());
+            if (sentinels.isEmpty()) {
+                restoreRoles();
+            }
+            Deadline deadline = new Deadline(Math.min(plan.timeoutMillis(), RECOVERY_MILLIS_MAX));
+            try {
+                checkStable(stableMaster());
+            } catch (IOException changed) {
+                await(this::checkStable, deadline);
+            }
+            flush();
+        } catch (IOException e) {
+            shared.loggers()
+                    .apply("dev.vedette.embedded")
+                    .log(Level.WARNING, "Recreating the deployment because it cannot be reset: " + e.getMessage());
+            kill(nodes());
+            for (Node node : nodes()) {
+                delete(node.directory());
+            }
+            create();
+        }
+    }
+
+    /** Undoes any REPLICAOF or FAILOVER. The commands do nothing if the roles are unchanged. */
+    private void restoreRoles() throws IOException {
+        Node master = servers.getFirst();
+        stableMaster = master;
+        Queries.server(master, List.of(List.of("REPLICAOF", "NO", "ONE")));
+        for (Node replica : servers.subList(1, servers.size())) {
+            Queries.server(replica, List.of(List.of("REPLICAOF", Plan.HOST, Integer.toString(master.port()))));
+        }
+    }
+
+    private void flush() throws IOException {
+        String timeout = Integer.toString(Queries.TIMEOUT_MILLIS);
+        Reply acknowledged = Queries.server(
+                stableMaster(),
+                List.of(
+                        List.of("FLUSHALL"),
+                        List.of("FUNCTION", "FLUSH"),
+                        List.of("WAIT", Integer.toString(plan.replicas()), timeout)));
+        if (!(acknowledged instanceof Reply.Int(long count) && count >= plan.replicas())) {
+            throw new IOException("not all replicas acknowledged FLUSHALL");
+        }
+        for (Node server : servers) {
+            server.deleteDumps();
+        }
+    }
+
+    /** Frees all resources, even if a server cannot save its data. */
+    void close() throws IOException {
+        try {
+            if (started && temporaryDirectory == null) {
+                kill(sentinels);
+                for (Node server : servers) {
+                    server.shutdown(plan.deadline());
+                }
+            }
+        } finally {
+            try {
+                kill(nodes());
+            } finally {
+                for (Node node : nodes()) {
+                    node.releasePort();
+                }
+                if (temporaryDirectory != null) {
+                    delete(temporaryDirectory);
+                }
+            }
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+}

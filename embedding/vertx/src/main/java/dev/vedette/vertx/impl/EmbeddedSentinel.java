@@ -1,0 +1,69 @@
+package dev.vedette.vertx.impl;
+
+import dev.vedette.sentinel.SentinelOptions;
+import dev.vedette.sentinel.SentinelVerticle;
+import dev.vedette.sentinel.config.ConfigFile;
+import dev.vedette.sentinel.config.ConfigReader;
+import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.syntax.ByteText;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A sentinel without process state. It votes over RESP and starts no Hazelcast member. */
+public final class EmbeddedSentinel extends EmbeddedNode {
+
+    private final Path configFile;
+    private final Function<String, System.Logger> loggers;
+    private @Nullable SentinelVerticle sentinel;
+    private volatile Optional<String> password = Optional.empty();
+
+    /**
+     * Creates an undeployed sentinel.
+     *
+     * @param configFile the absolute path of sentinel.conf
+     * @param loggers returns the logger with a given name
+     * @param exited called after the sentinel has undeployed itself
+     */
+    public EmbeddedSentinel(Path configFile, Function<String, System.Logger> loggers, Runnable exited) {
+        super(exited);
+        this.configFile = configFile;
+        this.loggers = loggers;
+    }
+
+    @Override
+    Future<?> startNode() throws Exception {
+        Path directory = Objects.requireNonNull(configFile.getParent());
+        SentinelConfig config = switch (ConfigReader.read(new ConfigFile(configFile).read(), "", directory)) {
+            case ConfigReader.Outcome.Read read -> read.config();
+            case ConfigReader.Outcome.Refused refused ->
+                throw new IOException(ByteText.decode(refused.error().message()).strip());
+        };
+        claimPort(config.anyPort());
+        password = config.requirepass();
+        NodeLogger log = new NodeLogger(loggers.apply("dev.vedette.sentinel." + config.anyPort()), this::isKilled);
+        log.setLevel(config.logLevel());
+        SentinelVerticle verticle = new SentinelVerticle(
+                new SentinelOptions(config, configFile, EXECUTABLE, VERSION, () -> {}, status -> exit()), log);
+        return verticle.deploy(context).onSuccess(deployed -> sentinel = verticle);
+    }
+
+    /** Returns the {@code requirepass} of sentinel.conf. */
+    Optional<String> password() {
+        return password;
+    }
+
+    @Override
+    Future<Void> shutdown() {
+        return Future.succeededFuture();
+    }
+
+    @Override
+    Future<?> stopNode() {
+        return sentinel == null ? Future.succeededFuture() : sentinel.stop();
+    }
+}

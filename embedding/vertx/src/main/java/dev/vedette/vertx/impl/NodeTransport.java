@@ -1,0 +1,88 @@
+package dev.vedette.vertx.impl;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.vertx.core.impl.transports.NioTransport;
+import io.vertx.core.transport.Transport;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The network of one node: Vert.x's NIO transport, with a {@link FaultyChannel} for every TCP connection. */
+final class NodeTransport extends NioTransport implements Transport {
+
+    private final int node;
+    private final Partitions partitions;
+    private volatile boolean killed;
+
+    /** @param node the node's port */
+    NodeTransport(int node, Partitions partitions) {
+        this.node = node;
+        this.partitions = partitions;
+    }
+
+    int node() {
+        return node;
+    }
+
+    Partitions partitions() {
+        return partitions;
+    }
+
+    /** Stops all reads and writes of this node for good. */
+    void kill() {
+        killed = true;
+    }
+
+    boolean isKilled() {
+        return killed;
+    }
+
+    @Override
+    public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
+        return domainSocket ? super.channelFactory(true) : () -> FaultyChannel.outgoing(this);
+    }
+
+    @Override
+    public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
+        return domainSocket ? super.serverChannelFactory(true) : Listener::new;
+    }
+
+    private final class Listener extends NioServerSocketChannel {
+        @Override
+        protected int doReadMessages(List<Object> accepted) throws IOException {
+            if (killed) {
+                return -1; // closes the listener, which resets the waiting connections
+            }
+            SocketChannel socket = javaChannel().accept();
+            if (socket == null) {
+                return 0;
+            }
+            accepted.add(new FaultyChannel(NodeTransport.this, this, socket));
+            return 1;
+        }
+    }
+
+    @Override
+    public String name() {
+        return "nio";
+    }
+
+    @Override
+    public boolean available() {
+        return true;
+    }
+
+    @Override
+    public @Nullable Throwable unavailabilityCause() {
+        return null;
+    }
+
+    @Override
+    public io.vertx.core.spi.transport.Transport implementation() {
+        return this;
+    }
+}

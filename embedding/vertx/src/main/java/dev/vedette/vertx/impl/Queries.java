@@ -1,0 +1,100 @@
+package dev.vedette.vertx.impl;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.RespDecoder;
+import dev.vedette.wire.resp.RespEncoder;
+import dev.vedette.wire.resp.RespFormatException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Sends commands to active nodes and blocks for the replies. A timeout or an error reply is an IOException. */
+final class Queries {
+
+    static final int TIMEOUT_MILLIS = 2000;
+
+    private Queries() {}
+
+    /** Runs commands in one session of a server, whatever its passwords and ACL rules, and returns the last reply. */
+    static Reply server(Node server, List<List<String>> commands) throws IOException {
+        try {
+            EmbeddedServer verticle = (EmbeddedServer) server.running().verticle();
+            RespDecoder decoder = new RespDecoder();
+            decoder.feed(new Deadline(2 * TIMEOUT_MILLIS).await(verticle.administer(commands)));
+            return checked(Objects.requireNonNull(decoder.next()));
+        } catch (IOException | RespFormatException | RejectedExecutionException e) {
+            throw failed(server, e);
+        }
+    }
+
+    /** Returns the fields of a server's INFO replication. */
+    static Map<String, String> replication(Node server) throws IOException {
+        String info = text(server(server, List.of(List.of("INFO", "replication"))));
+        Map<String, String> fields = new HashMap<>();
+        InfoFields.parse(info).sections().values().forEach(fields::putAll);
+        return fields;
+    }
+
+    /** Returns a sentinel's replies to {@code SENTINEL <subcommand> <masterName>}. */
+    static List<Reply> sentinel(Node sentinel, String masterName, String... subcommands) throws IOException {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(Plan.HOST), sentinel.port()), TIMEOUT_MILLIS);
+            RespDecoder decoder = new RespDecoder();
+            Optional<String> password = ((EmbeddedSentinel) sentinel.running().verticle()).password();
+            if (password.isPresent()) {
+                ask(socket, decoder, "AUTH", password.get());
+            }
+            List<Reply> replies = new ArrayList<>();
+            for (String subcommand : subcommands) {
+                replies.add(ask(socket, decoder, "SENTINEL", subcommand, masterName));
+            }
+            return replies;
+        } catch (IOException | RespFormatException e) {
+            throw failed(sentinel, e);
+        }
+    }
+
+    private static Reply ask(Socket socket, RespDecoder decoder, String... command)
+            throws IOException, RespFormatException {
+        socket.getOutputStream().write(RespEncoder.commandBytes(ByteText.bytes(List.of(command))));
+        return checked(decoder.next(socket.getInputStream()));
+    }
+
+    /** Converts a reply of alternating names and values. */
+    static Map<String, String> fields(Reply reply) {
+        Map<String, String> fields = new HashMap<>();
+        List<Reply> elements = reply.elements();
+        for (int i = 0; i + 1 < elements.size(); i += 2) {
+            fields.put(text(elements.get(i)), text(elements.get(i + 1)));
+        }
+        return fields;
+    }
+
+    private static String text(Reply reply) {
+        return String.valueOf(reply.text());
+    }
+
+    private static Reply checked(Reply reply) throws IOException {
+        if (reply instanceof Reply.Error(String error)) {
+            throw new IOException(error);
+        }
+        return reply;
+    }
+
+    private static IOException failed(Node node, Exception cause) {
+        return new IOException("a query to the " + node + " failed: " + cause.getMessage(), cause);
+    }
+}
