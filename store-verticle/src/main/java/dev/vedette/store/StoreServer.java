@@ -157,7 +157,7 @@ public final class StoreServer {
                             ReplicationSettings.of(changed, environment.encryptionOfReplication())));
                     return null;
                 },
-                ReplicationSettings.DIRECTIVES);
+                ReplicationSettings.DIRECTIVES.toArray(String[]::new));
         MasterConnection fromMaster = new MasterConnection(
                 instance, dataset, clients.registry, stats, dispatcher, records, environment::abort);
         ProcessPauseGuard pauseGuard = new ProcessPauseGuard(replication, clients.pauses, clock, log);

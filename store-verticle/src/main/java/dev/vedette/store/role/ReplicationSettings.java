@@ -7,35 +7,35 @@ import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.tls.Encryption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the replication verticle's settings from a server's configuration. */
 public final class ReplicationSettings {
 
     /** When any of these directives changes, the replication verticle receives all of them again. */
-    public static final String[] DIRECTIVES = {
-        "replica-announce-ip",
-        "replica-announce-port",
-        "bind-source-addr",
-        "masteruser",
-        "masterauth",
-        "repl-backlog-size",
-        "repl-backlog-max-size",
-        "repl-backlog-ttl",
-        "repl-timeout",
-        "repl-ping-replica-period",
-        "repl-diskless-sync",
-        "repl-diskless-sync-delay",
-        "repl-diskless-sync-max-replicas",
-        "repl-diskless-load",
-        "replica-refuse-empty-master",
-        "repl-disable-tcp-nodelay",
-        "client-output-buffer-limit",
-        "dir",
-        "port",
-        "tls-port",
-        "tls-replication"
-    };
+    public static final List<String> DIRECTIVES = List.of(
+            "replica-announce-ip",
+            "replica-announce-port",
+            "bind-source-addr",
+            "masteruser",
+            "masterauth",
+            "repl-backlog-size",
+            "repl-backlog-max-size",
+            "repl-backlog-ttl",
+            "repl-timeout",
+            "repl-ping-replica-period",
+            "repl-diskless-sync",
+            "repl-diskless-sync-delay",
+            "repl-diskless-sync-max-replicas",
+            "repl-diskless-load",
+            "replica-refuse-empty-master",
+            "repl-disable-tcp-nodelay",
+            "client-output-buffer-limit",
+            "dir",
+            "port",
+            "tls-port",
+            "tls-replication");
 
     private static final long DEFAULT_SIZE = 1024 * 1024;
     private static final long DEFAULT_MAX = 64 * 1024 * 1024;
