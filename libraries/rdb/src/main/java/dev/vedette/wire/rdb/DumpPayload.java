@@ -1,10 +1,16 @@
 package dev.vedette.wire.rdb;
 
+import static dev.vedette.wire.rdb.ServerVersion.redis;
+import static dev.vedette.wire.rdb.ServerVersion.valkey;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -30,10 +36,16 @@ public final class DumpPayload {
 
     private DumpPayload() {}
 
-    /** Serializes one value and appends the footer. */
+    /** Serializes one value in the baseline format, or in version 12 if it is a hash with field expiry. */
     public static byte[] write(boolean compression, Value value) {
+        return write(compression, RdbVersion.BASELINE, value);
+    }
+
+    /** Serializes one value in the given format and appends the footer. */
+    public static byte[] write(boolean compression, RdbVersion version, Value value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         RdbWriter writer = new RdbWriter(bytes::write, compression, true, 1024);
+        writer.useVersion(version);
         try {
             value.writeTo(writer);
             writer.dumpFooter();
@@ -75,6 +87,32 @@ public final class DumpPayload {
         while (reader.position() < end) {
             sources.accept(reader.bareFunction());
         }
+    }
+
+    /** Returns the RDB version in the footer of a payload, or of its last bytes; -1 if they are too few. */
+    public static int version(byte[] payload) {
+        return payload.length < FOOTER_BYTES ? -1 : version(payload, payload.length - FOOTER_BYTES);
+    }
+
+    /** Returns what a server needs to restore the payload, if Redis 7.0 cannot. Reads only the first and last 10 bytes. */
+    public static List<Requirement> requirements(byte[] payload) {
+        List<Requirement> found = new ArrayList<>();
+        int version = version(payload);
+        String subject = "a DUMP payload of RDB version " + version;
+        switch (version) {
+            case 11 -> found.add(new Requirement(subject, redis(7, 2), valkey(7, 2)));
+            case 12 -> found.add(new Requirement(subject, redis(7, 4), null));
+            case 13 -> found.add(new Requirement(subject, redis(8, 6), null));
+            case 14 -> found.add(new Requirement(subject, redis(8, 8), null));
+            case RdbFormat.VERSION_VALKEY_9 -> found.add(new Requirement(subject, null, valkey(9, 0)));
+            default -> {}
+        }
+        if (version >= 0
+                && payload[0] == RdbFormat.TYPE_MODULE_2
+                && OpaqueData.moduleName(ByteBuffer.wrap(payload).getLong(2)).equals("vectorset")) {
+            found.add(DataFeature.VECTOR_SET.requirement());
+        }
+        return found;
     }
 
     private static RdbReader reader(byte[] payload, int end) {

@@ -9,8 +9,8 @@ public final class RdbFormat {
     /** The version written if any hash field has an expiry. Redis 7.4 and later can load it. */
     public static final int VERSION_WITH_EXPIRING_FIELDS = 12;
 
-    /** The highest Redis RDB version that {@link RdbReader} supports; used by Redis 7.4 to 8.2. */
-    public static final int VERSION_READ_MAX = 12;
+    /** The highest Redis RDB version that {@link RdbReader} supports; used by Redis 8.8. */
+    public static final int VERSION_READ_MAX = 14;
 
     /** The RDB version of Valkey 9.0, which has a different magic string and some different type bytes. */
     public static final int VERSION_VALKEY_9 = 80;
@@ -73,6 +73,21 @@ public final class RdbFormat {
     public static final int TYPE_HASH_METADATA = 24;
 
     static final int TYPE_HASH_LISTPACK_EX = 25;
+
+    /** Type byte of a stream as Redis 8.6 writes it, with idempotent producers. */
+    static final int TYPE_STREAM_LISTPACKS_4 = 26;
+
+    /** Type byte of a stream as Redis 8.8 writes it, with the entries that XNACK released. */
+    static final int TYPE_STREAM_LISTPACKS_5 = 27;
+
+    /** Type byte of a sparse array from Redis 8.8. */
+    static final int TYPE_ARRAY = 28;
+
+    /** In Redis's formats: annotations that modules attached to the next key. */
+    static final int OPCODE_KEY_METADATA = 243;
+
+    /** In Valkey's format: the name and slot ranges of an unfinished slot import. */
+    static final int OPCODE_SLOT_IMPORT = 243;
 
     /** A size hint for a cluster slot: slot number, key count and count of keys with an expiry. */
     static final int OPCODE_SLOT_INFO = 244;

@@ -3,9 +3,10 @@ package dev.vedette.wire.rdb;
 import static dev.vedette.wire.rdb.RdbFormat.*;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Parses an RDB file of any version up to {@link RdbFormat#VERSION_READ_MAX}, or from Valkey 9, and passes its contents
@@ -26,10 +27,7 @@ public final class RdbReader {
 
     private static final int BUFFER_BYTES = 64 * 1024;
     private static final int CHECKSUM_SINCE_VERSION = 5;
-    /** The latest expiry time of a hash field: 46 bits of milliseconds, which is in the year 4199. */
-    private static final long FIELD_EXPIRE_AT_MAX_MILLIS = (1L << 46) - 1;
-
-    private static final int STREAM_ID_BYTES = 16;
+    private static final int KEY_METADATA_CLASSES_MAX = 64;
 
     private final RdbInput in;
     private int version;
@@ -39,6 +37,7 @@ public final class RdbReader {
     private long expireAtMillis = -1;
     private long idleSeconds = -1;
     private int frequency = -1;
+    private final List<OpaqueData.KeyMetadata> keyMetadata = new ArrayList<>();
 
     /** Creates a reader that verifies the checksum. */
     public RdbReader(RdbSource source) {
@@ -109,7 +108,14 @@ public final class RdbReader {
             case OPCODE_AUX -> visitor.aux(in.string(), in.string());
             case OPCODE_FUNCTION2 -> visitor.function(in.string());
             case OPCODE_FUNCTION_PRE_GA -> visitor.function(functionOfReleaseCandidate());
-            case OPCODE_MODULE_AUX -> visitor.moduleAux(moduleAux());
+            case OPCODE_MODULE_AUX -> visitor.moduleAux(OpaqueData.skipModuleAux(in));
+            case OPCODE_KEY_METADATA -> {
+                if (version == VERSION_VALKEY_9) {
+                    slotImport(visitor);
+                } else {
+                    keyMetadata();
+                }
+            }
             case OPCODE_SLOT_INFO -> {
                 in.count("a slot");
                 in.count("a number of keys");
@@ -157,19 +163,40 @@ public final class RdbReader {
         in.checksum();
     }
 
-    private void key(int type, RdbVisitor visitor) throws IOException {
-        int last = version == VERSION_VALKEY_9 ? TYPE_HASH_VALKEY : TYPE_HASH_LISTPACK_EX;
-        boolean known = type <= TYPE_MODULE_2 || (type >= TYPE_HASH_ZIPMAP && type <= last);
-        if (!known) {
+    /** Reads Valkey's {@link RdbFormat#OPCODE_SLOT_IMPORT}. */
+    private void slotImport(RdbVisitor visitor) throws IOException {
+        in.skipString();
+        for (long left = in.count("a number of slot ranges"); left > 0; left--) {
+            visitor.repaired("slots " + in.count("a slot") + "-" + in.count("a slot")
+                    + " were being imported from another cluster node, so their keys may be incomplete");
+        }
+    }
+
+    private void keyMetadata() throws IOException {
+        for (long left = in.count("a number of metadata classes"); left > 0; left--) {
+            if (keyMetadata.size() == KEY_METADATA_CLASSES_MAX) {
+                throw in.corrupt("too many metadata classes for one key");
+            }
+            keyMetadata.add(OpaqueData.skipKeyMetadata(in));
+        }
+    }
+
+    private void requireKnown(int type) throws RdbFormatException {
+        int last = version == VERSION_VALKEY_9 ? TYPE_HASH_VALKEY : TYPE_ARRAY;
+        if (type > last || (type > TYPE_MODULE_2 && type < TYPE_HASH_ZIPMAP)) {
             throw in.corrupt("Unknown RDB encoding type " + type);
         }
+    }
+
+    private void key(int type, RdbVisitor visitor) throws IOException {
+        requireKnown(type);
         RdbMeta meta = expireAtMillis == -1 && idleSeconds == -1 && frequency == -1
                 ? RdbMeta.NONE
                 : new RdbMeta(expireAtMillis, idleSeconds, frequency);
         expireAtMillis = -1;
         idleSeconds = -1;
         frequency = -1;
-        if (type != TYPE_STRING || !in.stringInPlace(meta, visitor)) {
+        if (type != TYPE_STRING || !keyMetadata.isEmpty() || !in.stringInPlace(meta, visitor)) {
             value(type, in.string(), meta, visitor);
         }
     }
@@ -178,7 +205,13 @@ public final class RdbReader {
     void bareValue(int payloadVersion, byte[] key, RdbVisitor visitor) throws IOException {
         version = payloadVersion;
         bare = true;
-        value(in.unsignedByte(), key, RdbMeta.NONE, visitor);
+        int type = in.unsignedByte();
+        if (type == OPCODE_KEY_METADATA && version != VERSION_VALKEY_9) {
+            keyMetadata();
+            type = in.unsignedByte();
+        }
+        requireKnown(type);
+        value(type, key, RdbMeta.NONE, visitor);
     }
 
     /** Reads one library from a FUNCTION DUMP payload. */
@@ -198,6 +231,14 @@ public final class RdbReader {
     }
 
     private void value(int type, byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
+        while (!keyMetadata.isEmpty()) {
+            OpaqueData.KeyMetadata skipped = keyMetadata.removeFirst();
+            try {
+                visitor.keyMetadata(key, skipped.className(), skipped.optional());
+            } catch (RdbFormatException withoutOffset) {
+                throw new RdbFormatException(withoutOffset.kind(), in.position(), withoutOffset.getMessage());
+            }
+        }
         switch (type) {
             case TYPE_STRING -> visitor.string(key, in.string(), meta);
             case TYPE_LIST -> list(key, meta, visitor);
@@ -215,19 +256,38 @@ public final class RdbReader {
                     TYPE_HASH_LISTPACK,
                     TYPE_ZSET_LISTPACK,
                     TYPE_SET_LISTPACK -> packed(type, key, meta, visitor);
-            case TYPE_STREAM_LISTPACKS, TYPE_STREAM_LISTPACKS_2, TYPE_STREAM_LISTPACKS_3 -> {
+            case TYPE_STREAM_LISTPACKS,
+                    TYPE_STREAM_LISTPACKS_2,
+                    TYPE_STREAM_LISTPACKS_3,
+                    TYPE_STREAM_LISTPACKS_4,
+                    TYPE_STREAM_LISTPACKS_5 -> {
                 visitor.beginStream(key, meta);
-                stream(type, visitor);
+                new StreamReader(in, type, visitor).read();
                 visitor.endValue();
             }
             case TYPE_MODULE_2 -> {
                 in.startCapture();
-                visitor.module(key, moduleName(in.count64()));
-                skipModuleParts();
+                visitor.module(key, OpaqueData.moduleName(in));
+                OpaqueData.skipModuleParts(in);
                 visitor.opaque(key, meta, type, in.endCapture());
             }
-            case TYPE_MODULE -> throw in.corrupt("module values in the old format (type 6) are not supported");
+            case TYPE_ARRAY -> array(key, meta, visitor);
+            case TYPE_MODULE ->
+                throw in.corrupt("key '" + new String(key, StandardCharsets.ISO_8859_1) + "' has the module type '"
+                        + OpaqueData.moduleName(in) + "' in the old format (type 6), which only that module can read");
             default -> throw in.corrupt("Unknown RDB encoding type " + type);
+        }
+    }
+
+    private void array(byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
+        in.startCapture();
+        long elements = OpaqueData.skipArray(in);
+        byte[] payload = in.endCapture();
+        if (elements == 0) {
+            empty(key, visitor);
+        } else {
+            visitor.module(key, OpaqueData.ARRAY_TYPE_NAME);
+            visitor.opaque(key, meta, TYPE_ARRAY, payload);
         }
     }
 
@@ -327,7 +387,7 @@ public final class RdbReader {
     private void field(byte[] field, byte[] value, long expireAtMillis, RdbVisitor visitor) throws IOException {
         if (expireAtMillis == -1) {
             visitor.field(field, value);
-        } else if (expireAtMillis >= 0 && expireAtMillis <= FIELD_EXPIRE_AT_MAX_MILLIS) {
+        } else if (expireAtMillis >= 0) {
             visitor.field(field, value, expireAtMillis);
         } else {
             throw in.corrupt("invalid expireAt time: " + expireAtMillis);
@@ -513,111 +573,7 @@ public final class RdbReader {
         }
     }
 
-    // ---- Streams -------------------------------------------------------------------------------------------------
-
-    private void stream(int type, RdbVisitor visitor) throws IOException {
-        long blocks = in.count("a number of stream nodes");
-        long live = 0;
-        for (long i = 0; i < blocks; i++) {
-            live += streamBlock(visitor);
-        }
-        boolean counted = type != TYPE_STREAM_LISTPACKS;
-        RdbStream state = new RdbStream(
-                in.count64(),
-                in.count64(),
-                in.count64(),
-                counted ? in.count64() : 0,
-                counted ? in.count64() : 0,
-                counted ? in.count64() : 0,
-                counted ? in.count64() : 0,
-                counted ? in.count64() : 0,
-                counted);
-        if (state.length() != live) {
-            visitor.repaired("a stream declares " + state.length() + " entries but contains " + live);
-            state = state.withLength(live);
-        }
-        visitor.streamState(state);
-        long groups = in.count("a number of consumer groups");
-        for (long i = 0; i < groups; i++) {
-            visitor.streamGroup(in.string(), in.count64(), in.count64(), counted ? in.count64() : -1);
-            streamGroup(type, visitor);
-        }
-    }
-
-    private long streamBlock(RdbVisitor visitor) throws IOException {
-        byte[] id = in.string();
-        if (id.length != STREAM_ID_BYTES) {
-            throw in.corrupt("Stream node key entry is not the size of a stream ID");
-        }
-        byte[] listpack = in.string();
-        long live = new StreamBlob(listpack).validate();
-        if (live < 0) {
-            throw in.corrupt("Stream listpack integrity check failed.");
-        }
-        ByteBuffer parts = ByteBuffer.wrap(id);
-        visitor.streamBlock(parts.getLong(), parts.getLong(), listpack);
-        return live;
-    }
-
-    private void streamGroup(int type, RdbVisitor visitor) throws IOException {
-        long pending = in.count("a number of pending entries");
-        for (long i = 0; i < pending; i++) {
-            visitor.streamPending(in.longBigEndian(), in.longBigEndian(), in.longLittleEndian(), in.count64());
-        }
-        long consumers = in.count("a number of consumers");
-        for (long i = 0; i < consumers; i++) {
-            visitor.streamConsumer(in.string(), in.longLittleEndian());
-            if (type == TYPE_STREAM_LISTPACKS_3) {
-                // Skip the consumer's active time, which Redis 7.2 added.
-                in.skip(8);
-            }
-            long owned = in.count("a number of pending entries");
-            for (long k = 0; k < owned; k++) {
-                visitor.streamOwned(in.longBigEndian(), in.longBigEndian());
-            }
-        }
-    }
-
-    // ---- Modules and function libraries --------------------------------------------------------------------------
-
-    private String moduleAux() throws IOException {
-        long module = in.count64();
-        if (in.count64() != MODULE_UINT) {
-            throw in.corrupt("bad when_opcode");
-        }
-        in.count64();
-        skipModuleParts();
-        return moduleName(module);
-    }
-
-    private void skipModuleParts() throws IOException {
-        while (true) {
-            long part = in.count64();
-            if (part == MODULE_EOF) {
-                return;
-            } else if (part == MODULE_SINT || part == MODULE_UINT) {
-                in.count64();
-            } else if (part == MODULE_FLOAT) {
-                in.skip(4);
-            } else if (part == MODULE_DOUBLE) {
-                in.skip(8);
-            } else if (part == MODULE_STRING) {
-                in.skipString();
-            } else {
-                throw in.corrupt("unknown module opcode " + part);
-            }
-        }
-    }
-
-    /** Decodes the name from a module type ID, which has nine 6-bit characters and a 10-bit version. */
-    private static String moduleName(long module) {
-        String letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-        StringBuilder name = new StringBuilder();
-        for (int shift = 58; shift >= 10; shift -= 6) {
-            name.append(letters.charAt((int) (module >>> shift) & 63));
-        }
-        return name.toString();
-    }
+    // ---- Function libraries ----------------------------------------------------------------------------------------
 
     /**
      * Reads a library from a Redis 7.0 release candidate, and converts its name and engine fields to a shebang line.

@@ -1,6 +1,7 @@
 package dev.vedette.wire.rdb;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -33,6 +34,19 @@ public interface RdbVisitor {
 
     /** Reports that a module's auxiliary data was skipped. {@code module} is the 9-character module type name. */
     default void moduleAux(String module) throws IOException {}
+
+    /**
+     * Reports that a module's annotation of the following key was skipped. By default, fails unless it is optional.
+     *
+     * @param className the 4-character name of the metadata class
+     * @param optional true if the module allows servers without it to discard the annotation
+     */
+    default void keyMetadata(byte[] key, String className, boolean optional) throws IOException {
+        if (!optional) {
+            throw RdbFormatException.corrupt("key '" + new String(key, StandardCharsets.ISO_8859_1)
+                    + "' has metadata of the module class '" + className + "', and modules are not supported");
+        }
+    }
 
     /** Receives a string key. An integer-encoded value arrives as decimal digits. */
     void string(byte[] key, byte[] value, RdbMeta meta) throws IOException;
@@ -113,24 +127,33 @@ public interface RdbVisitor {
     /** Receives a consumer of the current group and its last-seen time. */
     void streamConsumer(byte[] name, long seenAtMillis) throws IOException;
 
+    /** Receives the time of the most recent consumer's last successful read, or -1 for never. Since Redis 7.2. */
+    default void streamConsumerActive(long activeAtMillis) throws IOException {}
+
     /** Assigns one of the group's pending entries to the most recent consumer. */
     void streamOwned(long millis, long sequence) throws IOException;
+
+    /** Marks a pending entry as released by XNACK; it has no owner. Follows the consumers, in release order. */
+    default void streamNacked(long millis, long sequence) throws IOException {}
+
+    /** Receives the stream's idempotent producers, after its groups. Since Redis 8.6. */
+    default void streamIdempotence(RdbIdempotence state) throws IOException {}
 
     /** Ends the current collection. Only a stream can be empty. */
     void endValue() throws IOException;
 
-    /** Receives the module type name of a key whose value follows in {@link #opaque}. */
+    /** Receives the type name of a key whose value follows in {@link #opaque}: a module type, or {@code array}. */
     default void module(byte[] key, String type) throws IOException {}
 
     /**
-     * Receives a module value, which this codec does not parse.
+     * Receives a module value or an array, which this codec does not interpret.
      *
      * @param type the type byte, for {@link RdbWriter#opaque}
      * @param payload all bytes between the key and the next opcode
      */
     void opaque(byte[] key, RdbMeta meta, int type, byte[] payload) throws IOException;
 
-    /** Reports a harmless inconsistency in the current value that the reader corrected. The visitor should log it. */
+    /** Reports an inconsistency that does not prevent loading. The visitor should log it. */
     default void repaired(String what) throws IOException {}
 
     /** Reports a skipped empty collection, which old servers could write. Redis also skips and logs such keys. */

@@ -7,17 +7,16 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an RDB file of version {@link RdbFormat#VERSION_WRITTEN}, or {@link RdbFormat#VERSION_WITH_EXPIRING_FIELDS} if
- * hash fields have expiries.
+ * Writes an RDB file in one of the {@link RdbVersion} formats.
  *
- * <p>The call order is {@link #header(boolean)}, any {@link #aux} and {@link #function} calls, then for each database
+ * <p>The call order is {@link #header(RdbVersion)}, any {@link #aux} and {@link #function} calls, then for each database
  * {@link #selectDb}, {@link #resizeDb} and its keys, and finally {@link #end()}. A key starts with optional {@link
  * #expireAtMillis}, {@link #idleSeconds} or {@link #frequency} calls. Its value is one {@link #string} or {@link
  * #opaque} call, or a begin call followed by exactly the declared number of elements. A large collection can therefore
- * be written incrementally. The overloads without a key write only type and value, for {@link DumpPayload}.
+ * be written incrementally. The overloads without a key write only type and value, for {@link DumpPayload}, unless {@link #nextKey} precedes them.
  *
  * <p>Output reaches the sink when the buffer is full, and on {@link #flush()} and {@link #end()}. An exception from the
  * sink propagates and makes the writer unusable. The writer is not thread-safe. It allocates nothing per key, except to
@@ -54,12 +53,19 @@ public final class RdbWriter {
     private int filled;
     private long flushedBytes;
     private long crc;
-    private int version = VERSION_WRITTEN;
+    private RdbVersion version = RdbVersion.BASELINE;
     private boolean headerWritten;
     // The base for the relative field expiry times of the current hash.
     private long earliestMillis;
     // The number of elements, scores and stream parts that the current collection still needs.
     private long pending;
+    // The expiry of the current hash field. Valkey's format stores it after the field's value.
+    private long fieldExpiryMillis;
+    private int elementsBeforeFieldExpiry;
+    // The key from nextKey, until it is written after the type byte.
+    private byte @Nullable [] nextKey;
+    private int nextKeyOffset;
+    private int nextKeyLength;
 
     /** Creates a writer with the default buffer size. */
     public RdbWriter(RdbSink sink, boolean compression, boolean checksum) {
@@ -99,10 +105,31 @@ public final class RdbWriter {
      * @param expiringFields true to use the version that allows {@link #beginExpiringHash}
      */
     public void header(boolean expiringFields) throws IOException {
-        version = expiringFields ? VERSION_WITH_EXPIRING_FIELDS : VERSION_WRITTEN;
+        header(expiringFields ? RdbVersion.REDIS_7_4 : RdbVersion.BASELINE);
+    }
+
+    /** Writes the nine-byte header, and selects the format of the values that follow. */
+    public void header(RdbVersion format) throws IOException {
+        version = format;
         headerWritten = true;
-        byte[] magic = String.format(Locale.ROOT, "REDIS%04d", version).getBytes(StandardCharsets.US_ASCII);
+        byte[] magic = format.header().getBytes(StandardCharsets.US_ASCII);
         raw(magic, 0, magic.length);
+    }
+
+    /** Selects the format of values that are written without a header. */
+    public void useVersion(RdbVersion format) {
+        version = format;
+    }
+
+    public RdbVersion version() {
+        return version;
+    }
+
+    /** Gives a key to the next value that is written by a method without key parameters. The array is not copied. */
+    public void nextKey(byte[] key, int offset, int length) {
+        nextKey = key;
+        nextKeyOffset = offset;
+        nextKeyLength = length;
     }
 
     /** Writes an auxiliary field, such as {@code redis-ver}. Readers ignore unknown names. */
@@ -110,6 +137,13 @@ public final class RdbWriter {
         opcode(OPCODE_AUX);
         utf8(name);
         utf8(value);
+    }
+
+    /** Writes an auxiliary field as {@link RdbVisitor#aux} received it. */
+    public void aux(byte[] name, byte[] value) throws IOException {
+        opcode(OPCODE_AUX);
+        bulk(name, 0, name.length);
+        bulk(value, 0, value.length);
     }
 
     /** Writes a numeric auxiliary field, such as {@code ctime}. */
@@ -228,31 +262,37 @@ public final class RdbWriter {
      */
     public void beginExpiringHash(byte[] key, int keyOffset, int keyLength, long count, long earliestMillis)
             throws IOException {
-        opcode(TYPE_HASH_METADATA);
-        bulk(key, keyOffset, keyLength);
-        expiringFields(count, earliestMillis);
+        nextKey(key, keyOffset, keyLength);
+        beginExpiringHash(count, earliestMillis);
     }
 
     /** Starts a hash with field expiry, without a key. */
     public void beginExpiringHash(long count, long earliestMillis) throws IOException {
-        opcode(TYPE_HASH_METADATA);
-        expiringFields(count, earliestMillis);
-    }
-
-    private void expiringFields(long count, long earliestMillis) throws IOException {
-        if (headerWritten && version < VERSION_WITH_EXPIRING_FIELDS) {
-            throw new IllegalStateException("hash field expiry needs header(true)");
+        if (!version.holds(DataFeature.FIELD_TTL)) {
+            if (headerWritten) {
+                throw new IllegalStateException("hash field expiry needs header(true)");
+            }
+            version = RdbVersion.REDIS_7_4;
         }
-        version = VERSION_WITH_EXPIRING_FIELDS;
-        this.earliestMillis = earliestMillis;
-        longLittleEndian(earliestMillis);
+        if (version == RdbVersion.VALKEY_9) {
+            opcode(TYPE_HASH_VALKEY);
+        } else {
+            opcode(TYPE_HASH_METADATA);
+            this.earliestMillis = earliestMillis;
+            longLittleEndian(earliestMillis);
+        }
         count(count, 3);
     }
 
     /** Writes the next field's expiry: Unix time in milliseconds, or -1 for no expiry. */
     public void fieldExpireAt(long millis) throws IOException {
         consumeDeclared();
-        length(millis == -1 ? 0 : millis - earliestMillis + 1);
+        if (version == RdbVersion.VALKEY_9) {
+            fieldExpiryMillis = millis;
+            elementsBeforeFieldExpiry = 2;
+        } else {
+            unsigned(millis == -1 ? 0 : millis - earliestMillis + 1);
+        }
     }
 
     /** Starts a list without a key. */
@@ -279,12 +319,20 @@ public final class RdbWriter {
     public void element(byte[] array, int offset, int length) throws IOException {
         consumeDeclared();
         bulk(array, offset, length);
+        afterElement();
     }
 
     /** Writes the next element, given as an integer. */
     public void element(long value) throws IOException {
         consumeDeclared();
         integerString(value);
+        afterElement();
+    }
+
+    private void afterElement() throws IOException {
+        if (elementsBeforeFieldExpiry > 0 && --elementsBeforeFieldExpiry == 0) {
+            longLittleEndian(fieldExpiryMillis);
+        }
     }
 
     /** Writes the score of the preceding sorted set member. */
@@ -299,25 +347,19 @@ public final class RdbWriter {
      * Starts a stream key. Follow with {@code blocks} {@link #streamBlock} calls and {@link #streamState}. Then, for
      * each group, call {@link #streamGroup}, {@link #streamPending} for each pending entry, and {@link
      * #streamConsumers}. For each consumer, call {@link #streamConsumer} and {@link #streamOwned} for each of its
-     * entries.
-     *
-     * <p>Only Redis 7.0 and later can load a dump that contains such a stream.
+     * entries. End each group with {@link #streamNackedCount} and the stream with {@link #streamIdempotence}; both are
+     * optional before RDB version 13.
      */
     public void beginStream(byte[] key, int keyOffset, int keyLength, long blocks) throws IOException {
-        opcode(TYPE_STREAM_LISTPACKS_2);
-        bulk(key, keyOffset, keyLength);
-        beginParts(blocks);
+        nextKey(key, keyOffset, keyLength);
+        beginStream(blocks);
     }
 
     /** Starts a stream without a key. */
     public void beginStream(long blocks) throws IOException {
-        opcode(TYPE_STREAM_LISTPACKS_2);
-        beginParts(blocks);
-    }
-
-    private void beginParts(long blocks) throws IOException {
+        opcode(version.streamType());
         length(blocks);
-        pending = blocks + 1;
+        pending = blocks + (version.holds(DataFeature.STREAM_IDEMPOTENCE) ? 2 : 1);
     }
 
     /** Writes the next block of stream entries: its base ID and its listpack. */
@@ -334,11 +376,13 @@ public final class RdbWriter {
         unsigned(state.length());
         unsigned(state.lastMillis());
         unsigned(state.lastSequence());
-        unsigned(state.firstMillis());
-        unsigned(state.firstSequence());
-        unsigned(state.deletedMillis());
-        unsigned(state.deletedSequence());
-        unsigned(state.entriesAdded());
+        if (version.streamType() >= TYPE_STREAM_LISTPACKS_2) {
+            unsigned(state.firstMillis());
+            unsigned(state.firstSequence());
+            unsigned(state.deletedMillis());
+            unsigned(state.deletedSequence());
+            unsigned(state.entriesAdded());
+        }
         length(groups);
         pending += groups;
     }
@@ -350,9 +394,11 @@ public final class RdbWriter {
         bulk(name, 0, name.length);
         unsigned(lastMillis);
         unsigned(lastSequence);
-        unsigned(entriesRead);
+        if (version.streamType() >= TYPE_STREAM_LISTPACKS_2) {
+            unsigned(entriesRead);
+        }
         length(pendingEntries);
-        pending += pendingEntries + 1;
+        pending += pendingEntries + (version.holds(DataFeature.STREAM_NACK) ? 2 : 1);
     }
 
     /** Writes the group's next pending entry. IDs must be in ascending order. */
@@ -372,9 +418,17 @@ public final class RdbWriter {
 
     /** Writes the next consumer. Follow with {@code owned} {@link #streamOwned} calls. */
     public void streamConsumer(byte[] name, long seenAtMillis, long owned) throws IOException {
+        streamConsumer(name, seenAtMillis, seenAtMillis, owned);
+    }
+
+    /** Writes the next consumer with its active time, which the formats before version 11 omit. */
+    public void streamConsumer(byte[] name, long seenAtMillis, long activeAtMillis, long owned) throws IOException {
         consumeDeclared();
         bulk(name, 0, name.length);
         longLittleEndian(seenAtMillis);
+        if (version.streamType() >= TYPE_STREAM_LISTPACKS_3) {
+            longLittleEndian(activeAtMillis);
+        }
         length(owned);
         pending += owned;
     }
@@ -383,6 +437,47 @@ public final class RdbWriter {
     public void streamOwned(long millis, long sequence) throws IOException {
         consumeDeclared();
         id(millis, sequence);
+    }
+
+    /** Writes the number of the group's entries that XNACK released. Follow with as many {@link #streamNacked} calls. */
+    public void streamNackedCount(long count) throws IOException {
+        if (version.holds(DataFeature.STREAM_NACK)) {
+            consumeDeclared();
+            length(count);
+            pending += count;
+        } else if (count > 0) {
+            throw new IllegalStateException("released stream entries need RDB version 14");
+        }
+    }
+
+    /** Writes the ID of the next released entry, in release order. */
+    public void streamNacked(long millis, long sequence) throws IOException {
+        streamOwned(millis, sequence);
+    }
+
+    /** Writes the stream's idempotent producers. The formats before version 13 accept only the default state. */
+    public void streamIdempotence(RdbIdempotence state) throws IOException {
+        if (!version.holds(DataFeature.STREAM_IDEMPOTENCE)) {
+            if (!state.isDefault()) {
+                throw new IllegalStateException("idempotent stream producers need RDB version 13");
+            }
+            return;
+        }
+        consumeDeclared();
+        length(state.durationSeconds());
+        length(state.maxSize());
+        length(state.producers().size());
+        for (RdbIdempotence.Producer producer : state.producers()) {
+            bulk(producer.id(), 0, producer.id().length);
+            length(producer.messages().size());
+            for (RdbIdempotence.Message message : producer.messages()) {
+                bulk(message.id(), 0, message.id().length);
+                unsigned(message.millis());
+                unsigned(message.sequence());
+            }
+        }
+        unsigned(state.added());
+        unsigned(state.duplicates());
     }
 
     private void id(long millis, long sequence) throws IOException {
@@ -410,7 +505,7 @@ public final class RdbWriter {
         }
     }
 
-    /** Writes a key with a module value as received by {@link RdbVisitor#opaque}. */
+    /** Writes a key with a module value or an array, as received by {@link RdbVisitor#opaque}. */
     public void opaque(
             byte[] key, int keyOffset, int keyLength, int type, byte[] payload, int payloadOffset, int payloadLength)
             throws IOException {
@@ -419,7 +514,7 @@ public final class RdbWriter {
         raw(payload, payloadOffset, payloadLength);
     }
 
-    /** Writes a module value without a key. */
+    /** Writes a module value or an array without a key. */
     public void opaque(int type, byte[] payload, int offset, int length) throws IOException {
         opcode(type);
         raw(payload, offset, length);
@@ -448,7 +543,7 @@ public final class RdbWriter {
     void dumpFooter() throws IOException {
         complete();
         ensureCapacity(2);
-        buffer[filled++] = (byte) version;
+        buffer[filled++] = (byte) version.number();
         buffer[filled++] = 0;
         crcFooter();
     }
@@ -498,6 +593,11 @@ public final class RdbWriter {
         complete();
         ensureCapacity(1);
         buffer[filled++] = (byte) opcode;
+        byte[] key = nextKey;
+        if (key != null) {
+            nextKey = null;
+            bulk(key, nextKeyOffset, nextKeyLength);
+        }
     }
 
     private void ensureCapacity(int bytes) throws IOException {

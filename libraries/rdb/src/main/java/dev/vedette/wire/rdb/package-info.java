@@ -5,13 +5,14 @@
  * RESTORE. This package does not depend on the keyspace, files or sockets.
  *
  * <pre>
- *   "REDIS0009"                                      nine bytes, the last four are the version
+ *   "REDIS0009"                                      nine bytes, the last four are the version; or "VALKEY080"
  *   250 name value                                   auxiliary fields: redis-ver, ctime, repl-id, repl-offset ...
  *   245 code                                         function libraries (since 7.0)
  *   254 database                                     for each database that is not empty:
  *   251 keys expires                                   size hints
  *       252 milliseconds                               a key may be preceded by its expiry (253: seconds),
  *       248 seconds | 249 counter                      and by its LRU idle time or LFU counter
+ *       243 classes | 4 bytes | module parts | ...     and by module metadata (in Valkey: a slot import)
  *       type key value                                 and is then one of:
  *
  *          0 string          | string |
@@ -30,7 +31,16 @@
  *                                    consumers | name string | seen at: 8 bytes | pending | id: 16 bytes | ... | ...
  *                         (an id without a size is two lengths; 15 lacks first id, deleted id, entries added and
  *                         read; 21 has 8 more bytes per consumer for its active time; ids are big endian)
- *          7 module value: preserved as opaque bytes
+ *         26 (8.6) stream: as 21, then
+ *                         | duration | max size | producers | id string | messages | id string | entry id | ... | ...
+ *                         | messages added | duplicates |
+ *         27 (8.8) stream: as 26, and each group ends with | released by XNACK | id: 16 bytes | ...
+ *         24 hash with field TTLs   | earliest: 8 bytes | count | time - earliest + 1, or 0 | field | value | ...
+ *         25 hash with field TTLs   | earliest: 8 bytes | listpack of field, value and time |
+ *         22 the same in Valkey     | count | field | value | time, or -1: 8 bytes | ...
+ *         28 array        | count | 0, or 1 and the insert index | index | tag | element | ...
+ *                         (tags 0 and 3: a string; 1 and 2: 8 bytes); preserved as opaque bytes
+ *          7 module value, such as a vector set: preserved as opaque bytes
  *
  *   255 checksum                                     CRC-64 of the preceding bytes, little endian; 0 = none
  *

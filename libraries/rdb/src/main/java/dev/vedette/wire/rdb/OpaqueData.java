@@ -1,0 +1,107 @@
+package dev.vedette.wire.rdb;
+
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_DOUBLE;
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_EOF;
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_FLOAT;
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_SINT;
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_STRING;
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_UINT;
+
+import java.io.IOException;
+
+/** Finds the end of data that the codec does not interpret: arrays and everything that modules write. */
+final class OpaqueData {
+
+    static final String ARRAY_TYPE_NAME = "array";
+
+    private static final String NAME_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+
+    private static final int ARRAY_STRING = 0;
+    private static final int ARRAY_INTEGER = 1;
+    private static final int ARRAY_DOUBLE = 2;
+    private static final int ARRAY_SHORT_STRING = 3;
+
+    /**
+     * A module's annotation of a key.
+     *
+     * @param optional true if the module allows servers without it to discard the annotation
+     */
+    record KeyMetadata(String className, boolean optional) {}
+
+    private OpaqueData() {}
+
+    /** Skips an array and returns its number of elements. */
+    static long skipArray(RdbInput in) throws IOException {
+        long count = in.count("a number of array elements");
+        long hasInsertIndex = in.count64();
+        if (hasInsertIndex == 1) {
+            in.count64();
+        } else if (hasInsertIndex != 0) {
+            throw in.corrupt("invalid array insert index flag " + hasInsertIndex);
+        }
+        for (long i = 0; i < count; i++) {
+            in.count64();
+            int tag = in.smallCount("an array element type");
+            switch (tag) {
+                case ARRAY_STRING, ARRAY_SHORT_STRING -> in.skipString();
+                case ARRAY_INTEGER, ARRAY_DOUBLE -> in.skip(8);
+                default -> throw in.corrupt("unknown array element type " + tag);
+            }
+        }
+        return count;
+    }
+
+    /** Skips one class of key metadata. Its header has a 24-bit name, a 5-bit version and 3 flags. */
+    static KeyMetadata skipKeyMetadata(RdbInput in) throws IOException {
+        int header = in.intLittleEndian();
+        skipModuleParts(in);
+        return new KeyMetadata(name(header >>> 8, 4), (header & 1) != 0);
+    }
+
+    /** Skips a module's auxiliary data and returns the module type name. */
+    static String skipModuleAux(RdbInput in) throws IOException {
+        String module = moduleName(in);
+        if (in.count64() != MODULE_UINT) {
+            throw in.corrupt("bad when_opcode");
+        }
+        in.count64();
+        skipModuleParts(in);
+        return module;
+    }
+
+    static void skipModuleParts(RdbInput in) throws IOException {
+        while (true) {
+            long part = in.count64();
+            if (part == MODULE_EOF) {
+                return;
+            } else if (part == MODULE_SINT || part == MODULE_UINT) {
+                in.count64();
+            } else if (part == MODULE_FLOAT) {
+                in.skip(4);
+            } else if (part == MODULE_DOUBLE) {
+                in.skip(8);
+            } else if (part == MODULE_STRING) {
+                in.skipString();
+            } else {
+                throw in.corrupt("unknown module opcode " + part);
+            }
+        }
+    }
+
+    /** Reads a module type ID, which has nine 6-bit characters and a 10-bit version, and returns the name. */
+    static String moduleName(RdbInput in) throws IOException {
+        return moduleName(in.count64());
+    }
+
+    static String moduleName(long typeId) {
+        return name(typeId >>> 10, 9);
+    }
+
+    private static String name(long bits, int characters) {
+        StringBuilder name = new StringBuilder();
+        for (int shift = 6 * (characters - 1); shift >= 0; shift -= 6) {
+            name.append(NAME_ALPHABET.charAt((int) (bits >>> shift) & 63));
+        }
+        return name.toString();
+    }
+}
