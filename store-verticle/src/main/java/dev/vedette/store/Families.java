@@ -187,7 +187,7 @@ final class Families {
                 new MemoryCommands(instance.config, dataset, clients.registry, memoryUse, scripting, aside).family(),
                 new MonitorCommands(clients.monitors).family(),
                 new PersistenceCommands(dataset.persistence, saving, appendOnly, shutdown, scripting).family(),
-                new ReplicationCommands(instance.log, dataset, roles, failover, outbox, users).family(),
+                new ReplicationCommands(instance, dataset, roles, failover, outbox, users).family(),
                 ClusterCommands.FAMILY,
                 ModuleCommands.FAMILY);
         return families;

@@ -56,6 +56,8 @@ public final class Directives {
             "repl-backlog-max-size",
             "replica-refuse-empty-master",
             RedisVersion.DIRECTIVE,
+            "repl-assumed-replica-version",
+            "dump-payload-format",
             "tls-library",
             "warm-up",
             "metrics-port",
@@ -254,6 +256,13 @@ public final class Directives {
             yesNo("replica-lazy-flush", false, NO_EFFECT).alias("slave-lazy-flush"),
             yesNo("replica-announced", true),
             yesNo("replica-refuse-empty-master", false),
+            checkedText(
+                    "repl-assumed-replica-version",
+                    "redis-7.0",
+                    name -> name.matches("redis-([5-9]|[1-9]\\d)\\.\\d{1,2}")
+                            ? null
+                            : "expected a version such as redis-7.4"),
+            choice("dump-payload-format", "redis", List.of("redis", "valkey")),
             yesNo("warm-up", true),
             integer("metrics-port", 0, 0, 65535, IMMUTABLE, HIDDEN),
             text("metrics-bind", "127.0.0.1", IMMUTABLE, HIDDEN),

@@ -24,7 +24,7 @@ import java.util.Locale;
  * and disconnects replicas that time out.
  *
  * <p>{@link FullSyncs} transfers the dataset, {@link StreamSender} sends the stream, and {@link BacklogKeeper} trims
- * the backlog.
+ * the backlog. {@link Compatibility} refuses replicas that are too old for the data.
  */
 public final class Primary {
 
@@ -35,6 +35,7 @@ public final class Primary {
     private final BacklogKeeper backlogs;
     private final StreamSender stream;
     private final FullSyncs fullSyncs;
+    private final Compatibility compatibility;
     private ReplicationConfig config;
 
     private boolean following;
@@ -53,20 +54,23 @@ public final class Primary {
             Replicas replicas,
             BacklogKeeper backlogs,
             StreamSender stream,
-            FullSyncs fullSyncs) {
+            FullSyncs fullSyncs,
+            Compatibility compatibility) {
         this.node = node;
         this.config = config;
         this.replicas = replicas;
         this.backlogs = backlogs;
         this.stream = stream;
         this.fullSyncs = fullSyncs;
+        this.compatibility = compatibility;
     }
 
     /** Creates a primary with no replicas. */
     public static Primary create(NodeServices node, ReplicationConfig config) {
         Replicas replicas = new Replicas(node);
         BacklogKeeper backlogs = new BacklogKeeper(node, replicas, config);
-        StreamSender stream = new StreamSender(node, replicas, config);
+        Compatibility compatibility = new Compatibility(node, replicas, config);
+        StreamSender stream = new StreamSender(node, replicas, compatibility, config);
         FullSyncs fullSyncs = new FullSyncs(node, replicas, backlogs, config, stream::send);
         replicas.onGone((replica, before) -> {
             if (before.hasData() && replica.ackOffset > 0) {
@@ -75,7 +79,7 @@ public final class Primary {
             fullSyncs.gone(replica);
             backlogs.trim();
         });
-        return new Primary(node, config, replicas, backlogs, stream, fullSyncs);
+        return new Primary(node, config, replicas, backlogs, stream, fullSyncs, compatibility);
     }
 
     // ------------------------------------------------------------------ PSYNC
@@ -84,6 +88,11 @@ public final class Primary {
     public void attach(ReplicaLink link) {
         Replica replica = new Replica(link, node.context(), node.traffic(), node.nowMillis());
         listen(replica);
+        compatibility.beforeSync(replica, () -> admit(replica));
+    }
+
+    private void admit(Replica replica) {
+        ReplicaLink link = replica.link;
         if (closing) {
             replicas.refuse(replica, "-ERR shutting down\r\n");
             return;
@@ -98,12 +107,15 @@ public final class Primary {
             internal.channelHandlerContext().channel().config().setOption(ChannelOption.TCP_NODELAY, false);
         }
         if (!link.bareSync()) {
-            if (continues(replica)) {
+            if (compatibility.mayContinue(replica) && continues(replica)) {
                 return;
             }
             if (!link.replid().startsWith("?")) {
                 partialErr++;
             }
+        }
+        if (compatibility.refusesFullSync(replica)) {
+            return;
         }
         fullCount++;
         reportCounts();
@@ -245,6 +257,7 @@ public final class Primary {
     public void configure(ReplicationConfig newConfig) {
         config = newConfig;
         stream.configure(newConfig);
+        compatibility.configure(newConfig);
         backlogs.configure(newConfig);
         fullSyncs.configure(newConfig);
     }

@@ -5,6 +5,7 @@ import dev.vedette.bus.local.ToReplication.ReplicaLink;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.bus.Traffic;
+import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -94,6 +95,17 @@ final class Replica {
     /** The snapshot chunks whose socket writes have not completed, oldest first. */
     final Deque<Snapshot.Chunk> chunks = new ArrayDeque<>();
 
+    /** The replica's server version; null until it has been probed. */
+    @Nullable
+    ServerVersion version;
+    /** True if the probe failed and {@link #version} is the configured assumption. */
+    boolean versionAssumed;
+    /** Limits the stream to commands that the replica can apply. Created on first use; never for a Vedette replica. */
+    @Nullable
+    StreamGate gate;
+    /** True while the stream is stopped at a command that the replica may not support. */
+    boolean stopped;
+
     final long sinceMillis;
     long ackOffset;
     /** The offset that the replica's AOF has fsynced, or -1 if it did not report one. */
@@ -124,6 +136,10 @@ final class Replica {
         this.context = context;
         this.traffic = traffic;
         this.onOneLoop = ((ContextInternal) context).nettyEventLoop() == channel.eventLoop();
+        // A client without a port is a tool such as redis-cli, which stores or prints everything that it receives.
+        boolean tool = link.listeningPort() == 0 || link.rdbOnly();
+        ServerVersion announced = link.profile().announced();
+        this.version = announced == null && tool ? ServerVersion.VEDETTE : announced;
         this.sinceMillis = nowMillis;
         this.lastSentMillis = nowMillis;
         this.name = link.host() + ":" + (link.listeningPort() == 0 ? "<unknown-replica-port>" : link.listeningPort());

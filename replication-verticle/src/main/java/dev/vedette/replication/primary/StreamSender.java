@@ -5,6 +5,8 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
+import dev.vedette.wire.rdb.Requirement;
+import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +22,13 @@ final class StreamSender {
 
     private final NodeServices node;
     private final Replicas replicas;
+    private final Compatibility compatibility;
     private ReplicationConfig config;
     /** The backlog's end position at the last check of the output limits. */
     private long limitedEnd;
 
-    StreamSender(NodeServices node, Replicas replicas, ReplicationConfig config) {
+    StreamSender(NodeServices node, Replicas replicas, Compatibility compatibility, ReplicationConfig config) {
+        this.compatibility = compatibility;
         this.node = node;
         this.replicas = replicas;
         this.config = config;
@@ -56,24 +60,52 @@ final class StreamSender {
             replica.flush(); // may complete writes and reopen the window
         }
         replica.pumping = false;
+        stopAtObstacle(replica, cursor);
+    }
+
+    private void stopAtObstacle(Replica replica, Backlog.Cursor cursor) {
+        StreamGate gate = replica.gate;
+        Requirement obstacle = gate == null || replica.stopped ? null : gate.obstacleAt(cursor.position());
+        if (obstacle != null) {
+            replica.stopped = true;
+            compatibility.stopped(replica, cursor.position(), obstacle, () -> {
+                replica.gate = null; // scan the command again, now with the version
+                replica.stopped = false;
+                send(replica);
+            });
+        }
+    }
+
+    /** Returns the number of unsent bytes that the replica can apply. */
+    private long sendable(Replica replica, Backlog.Cursor cursor) {
+        Backlog backlog = node.history().backlog();
+        if (ServerVersion.VEDETTE.equals(replica.version) || cursor.remaining() == 0 || backlog == null) {
+            return cursor.remaining();
+        }
+        StreamGate gate = replica.gate;
+        if (gate == null) {
+            gate = new StreamGate(backlog.cursorAt(cursor.position()), replica.version);
+            replica.gate = gate;
+        }
+        return gate.sendable(cursor.position());
     }
 
     /** Queues the replica's entire remaining stream, ignoring the window. Used at shutdown. */
     void queueAll(Replica replica) {
         Backlog.Cursor cursor = replica.cursor;
         if (cursor != null && replica.state() == Replica.State.ONLINE) {
-            while (cursor.remaining() > 0) {
+            while (sendable(replica, cursor) > 0) {
                 queue(replica, cursor);
             }
         }
     }
 
-    private static boolean mayQueue(Replica replica, Backlog.Cursor cursor) {
-        return cursor.remaining() > 0 && replica.unsentBytes() < WINDOW_BYTES;
+    private boolean mayQueue(Replica replica, Backlog.Cursor cursor) {
+        return replica.unsentBytes() < WINDOW_BYTES && sendable(replica, cursor) > 0;
     }
 
     private void queue(Replica replica, Backlog.Cursor cursor) {
-        ByteBuf slice = cursor.next(SLICE_BYTES_MAX);
+        ByteBuf slice = cursor.next((int) Math.min(SLICE_BYTES_MAX, sendable(replica, cursor)));
         if (slice != null) {
             replica.writeStream(slice, node.nowMillis(), failure -> sent(replica, cursor, failure));
         }

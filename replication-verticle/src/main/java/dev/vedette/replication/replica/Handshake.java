@@ -3,6 +3,7 @@ package dev.vedette.replication.replica;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.ReplicationConfig;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * step.
  *
  * <pre>
- *   PING, (AUTH), REPLCONF listening-port, (REPLCONF ip-address), REPLCONF capa eof capa psync2, PSYNC replid offset
+ *   PING, (AUTH), REPLCONF listening-port, (REPLCONF ip-address), REPLCONF capa eof capa psync2 capa vedette,
+ *   REPLCONF version, PSYNC replid offset
  * </pre>
  */
 final class Handshake {
@@ -54,6 +56,7 @@ final class Handshake {
         PORT,
         IP,
         CAPA,
+        VERSION,
         POSITION,
         PSYNC,
         NOTHING
@@ -105,6 +108,11 @@ final class Handshake {
             }
             case CAPA -> {
                 tolerate(line, "capa");
+                expecting = Expecting.VERSION;
+                yield new Step.Wait();
+            }
+            case VERSION -> {
+                // Redis replies with an error, and sends its only format.
                 expecting = Expecting.POSITION;
                 yield new Step.AskPosition();
             }
@@ -141,7 +149,8 @@ final class Handshake {
         if (ip != null) {
             words.appendBuffer(command("REPLCONF", "ip-address", ip));
         }
-        words.appendBuffer(command("REPLCONF", "capa", "eof", "capa", "psync2"));
+        words.appendBuffer(command("REPLCONF", "capa", "eof", "capa", "psync2", "capa", ReplicaProfile.CAPABILITY));
+        words.appendBuffer(command("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION));
         expecting = password == null ? Expecting.PORT : Expecting.AUTH;
         return new Step.Send(words);
     }

@@ -28,9 +28,15 @@ class HandshakeTest {
         return Handshake.command(words).toString();
     }
 
+    private static String capabilities() {
+        return resp("REPLCONF", "capa", "eof", "capa", "psync2", "capa", "vedette")
+                + resp("REPLCONF", "version", "9.1.0");
+    }
+
     private static Handshake untilPsync() {
         Handshake handshake = new Handshake(config(null, null, null), LOG);
         handshake.line("+PONG");
+        handshake.line("+OK");
         handshake.line("+OK");
         assertInstanceOf(Step.AskPosition.class, handshake.line("+OK"));
         return handshake;
@@ -42,9 +48,8 @@ class HandshakeTest {
         assertEquals("*1\r\n$4\r\nPING\r\n", handshake.begin().toString());
         Buffer words =
                 assertInstanceOf(Step.Send.class, handshake.line("+PONG")).bytes();
-        assertEquals(
-                resp("REPLCONF", "listening-port", "6380") + resp("REPLCONF", "capa", "eof", "capa", "psync2"),
-                words.toString());
+        assertEquals(resp("REPLCONF", "listening-port", "6380") + capabilities(), words.toString());
+        assertInstanceOf(Step.Wait.class, handshake.line("+OK"));
         assertInstanceOf(Step.Wait.class, handshake.line("+OK"));
         assertInstanceOf(Step.AskPosition.class, handshake.line("+OK"));
         assertEquals(resp("PSYNC", "?", "-1"), handshake.psync(null, false).toString());
@@ -62,12 +67,13 @@ class HandshakeTest {
                 resp("AUTH", "joe", "secret")
                         + resp("REPLCONF", "listening-port", "6380")
                         + resp("REPLCONF", "ip-address", "10.0.0.9")
-                        + resp("REPLCONF", "capa", "eof", "capa", "psync2"),
+                        + capabilities(),
                 words.toString());
         handshake.line("+OK");
         handshake.line("+OK");
         handshake.line("-ERR Unrecognized REPLCONF option: ip-address");
-        assertInstanceOf(Step.AskPosition.class, handshake.line("-ERR Unrecognized REPLCONF option: capa"));
+        handshake.line("-ERR Unrecognized REPLCONF option: capa");
+        assertInstanceOf(Step.AskPosition.class, handshake.line("-ERR Unrecognized REPLCONF option: version"));
     }
 
     @Test

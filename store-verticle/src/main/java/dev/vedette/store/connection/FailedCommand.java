@@ -5,14 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command from the master or the AOF that returned an error.
  *
  * @param name the command name, shortened and reduced to printable characters
  * @param error the error reply, including its code
+ * @param explanation a sentence that names the key and its type if the type is not implemented, or an empty string
  */
-record FailedCommand(String name, String error) {
+record FailedCommand(String name, String error, String explanation) {
 
     /** AOF annotation: the next command also failed when the server first ran it, so the loader must accept its error. */
     static final byte[] EXPECTED = "#ERROR-EXPECTED\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -28,8 +30,24 @@ record FailedCommand(String name, String error) {
 
     static FailedCommand of(Args args, String error) {
         String name = args.latin(0);
-        return new FailedCommand(
-                name.substring(0, Math.min(name.length(), NAME_CHARS_MAX)).replaceAll("[^!-~]", "?"), error);
+        String type = args.count() > 1 ? unimplementedType(printable(name).toUpperCase(Locale.ROOT)) : null;
+        String explanation = type == null
+                ? ""
+                : printable(name) + " writes to key '" + printable(args.latin(1)) + "' of " + type
+                        + ". Vedette loads such values from a snapshot, but cannot modify them.";
+        return new FailedCommand(printable(name), error, explanation);
+    }
+
+    private static String printable(String text) {
+        return text.substring(0, Math.min(text.length(), NAME_CHARS_MAX)).replaceAll("[^!-~]", "?");
+    }
+
+    private static @Nullable String unimplementedType(String command) {
+        return switch (command) {
+            case "ARSET", "ARMSET", "ARDEL", "ARDELRANGE", "ARINSERT", "ARRING", "ARSEEK" -> "the type array";
+            case "VADD", "VREM", "VSETATTR" -> "the type vectorset";
+            default -> command.contains(".") ? "a module type" : null;
+        };
     }
 
     boolean isUnknown() {

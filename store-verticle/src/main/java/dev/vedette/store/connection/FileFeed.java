@@ -161,7 +161,7 @@ public final class FileFeed extends CommandFeed {
         return (failure.isUnknown() ? "Unknown command '" : "Failed to apply command '") + failure.name()
                 + "' reading the append only file " + fileName + " at offset " + position + ": "
                 + failure.error().strip()
-                + ".";
+                + (failure.explanation().isEmpty() ? "." : ". " + failure.explanation());
     }
 
     @Override

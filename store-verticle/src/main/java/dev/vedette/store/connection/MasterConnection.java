@@ -115,6 +115,9 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     void rejected(FailedCommand failure) {
         reset();
         ignoring = true;
+        if (!failure.explanation().isEmpty()) {
+            log(failure.explanation());
+        }
         if (instance.settings.replicaReadOnly
                 && !instance.config.getString("propagation-error-behavior").equals("ignore")) {
             log("Exiting, because propagation-error-behavior is set to panic.");

@@ -29,6 +29,7 @@ public final class Database {
         final CollectionPacking packing;
         final DataBytes bytes;
         final FieldExpiry fieldExpiry = new FieldExpiry();
+        final FeatureIndex features = new FeatureIndex();
         final ExpiryCycle expiryCycle = new ExpiryCycle();
         final Trimming trimming = new Trimming();
 
@@ -361,6 +362,7 @@ public final class Database {
         segment.setObject(slot >= 0 ? slot : segment.claim(hash), entry);
         content.bytes.added(entry);
         Expiry.scheduleFieldExpiry(this, entry);
+        content.features.add(this, entry);
         notifyStored(slot, entry);
     }
 
@@ -616,6 +618,18 @@ public final class Database {
     /** Schedules active expiry for the key's hash fields. Call after setting a field TTL. */
     public void scheduleFieldExpiry(byte[] key, int offset, int length) {
         Expiry.scheduleFieldExpiry(this, key, offset, length);
+    }
+
+    /** Returns a key whose value has the feature at the given time, or null. */
+    public byte @Nullable [] keyWith(ValueFeature feature, long nowMillis) {
+        return content.features.find(this, feature, nowMillis);
+    }
+
+    /** Records that a command gave the key's value a feature; see {@link Value#features}. */
+    public void noteFeature(byte[] key, int offset, int length, ValueFeature feature) {
+        if (peekRaw(key, offset, length) instanceof Entry entry) {
+            content.features.add(this, entry.key, feature);
+        }
     }
 
     /**

@@ -96,6 +96,13 @@ public final class Entries {
                 : ((Entry) entry).value.type();
     }
 
+    /** Returns the type name used by TYPE and by SCAN's TYPE option. */
+    public static String typeName(Object entry) {
+        return entry instanceof Entry boxed && boxed.value instanceof OpaqueValue opaque
+                ? opaque.typeName()
+                : type(entry).word();
+    }
+
     /** Returns the encoding name for OBJECT ENCODING. */
     public static String encoding(Object entry) {
         if (entry instanceof PackedString packed) {

@@ -69,6 +69,7 @@ final class Expiry {
     static void scheduleFieldExpiry(Database db, byte[] key, int offset, int length) {
         if (db.peekRaw(key, offset, length) instanceof Entry entry) {
             scheduleFieldExpiry(db, entry);
+            db.content().features.add(db, entry);
         }
     }
 

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +23,9 @@ final class FieldExpiry {
 
     private long firstMillis = Long.MAX_VALUE;
 
-    /** Returns whether no key is scheduled. */
-    boolean isEmpty() {
-        return next.isEmpty();
+    /** Returns a live view of the scheduled keys. A key that has no field TTL may be removed from it. */
+    Set<ByteBuffer> keys() {
+        return next.keySet();
     }
 
     /** Returns whether a check is due. */

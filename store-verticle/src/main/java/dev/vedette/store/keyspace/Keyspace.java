@@ -162,16 +162,6 @@ public final class Keyspace {
         return sum;
     }
 
-    /** Returns whether any hash may have fields with a TTL. */
-    public boolean hasExpiringFields() {
-        for (Database database : databases) {
-            if (!database.content().fieldExpiry.isEmpty()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Removes all data and frees its memory. The keyspace must not be used afterwards. */
     public void release() {
         for (Database database : databases) {

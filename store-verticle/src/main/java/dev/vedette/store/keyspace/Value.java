@@ -1,6 +1,7 @@
 package dev.vedette.store.keyspace;
 
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,16 @@ public abstract class Value {
     /** Returns the earliest expiry time of a hash field, or {@link Long#MAX_VALUE} if no field has a TTL. */
     public long nextFieldExpiryMillis() {
         return Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns the features of this value that Redis 7.0 lacks. A command that gives a stored value a new feature must
+     * call {@link Database#noteFeature}, or {@link Database#scheduleFieldExpiry} for a field TTL.
+     *
+     * @param nowMillis state that has expired at this time does not count; 0 to count all state
+     */
+    public Set<ValueFeature> features(long nowMillis) {
+        return Set.of();
     }
 
     /** Removes up to {@code max} expired hash fields and returns their names. */

@@ -1,6 +1,7 @@
 package dev.vedette.store.session;
 
 import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.wire.rdb.ServerVersion;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that a replica announced with REPLCONF before PSYNC. */
@@ -11,4 +12,13 @@ public final class ReplicaDetails {
     public boolean psync2;
     public boolean rdbOnly;
     public SnapshotContents contents = SnapshotContents.ALL;
+    /** True after REPLCONF capa vedette. */
+    public boolean vedette;
+    /** The value of REPLCONF version, which only Valkey and Vedette send. */
+    public @Nullable ServerVersion valkeyVersion;
+
+    /** Returns the server version that the client announced, or null. */
+    public @Nullable ServerVersion version() {
+        return vedette ? ServerVersion.VEDETTE : valkeyVersion;
+    }
 }

@@ -8,7 +8,6 @@ import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.keyspace.value.SetValue;
 import dev.vedette.store.keyspace.value.SortedSetValue;
 import dev.vedette.syntax.Decimals;
-import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbSink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Writes a dataset as RESP commands, for an AOF base with {@code aof-use-rdb-preamble no}. Streams, module values and
+ * Writes a dataset as RESP commands, for an AOF base with {@code aof-use-rdb-preamble no}. Streams, opaque values and
  * hashes with expiring fields are written as RESTORE.
  */
 final class DataSetCommands implements DataSetWriter {
@@ -74,7 +73,7 @@ final class DataSetCommands implements DataSetWriter {
                         ascii("RESTORE"),
                         name,
                         ascii("0"),
-                        DumpPayload.write(style.compression(), value -> EntryWriter.writeValue(value, entry)));
+                        new Payloads(style.compression(), style.nowMillis()).of(entry));
         }
         long expireAt = Entries.expireAt(entry);
         if (expireAt >= 0) {

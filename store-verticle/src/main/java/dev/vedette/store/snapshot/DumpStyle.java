@@ -1,8 +1,10 @@
 package dev.vedette.store.snapshot;
 
+import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.wire.rdb.RdbSink;
+import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.RdbWriter;
 import dev.vedette.wire.resp.RedisVersion;
 import java.io.IOException;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The format options and metadata of a dump, fixed at its snapshot point.
  *
  * @param point the replication position, or null if the server takes no part in replication
- * @param expiringFields whether any hash has field TTLs, which need a newer RDB version
+ * @param version the RDB format
  * @param aofBase whether it is the base of an AOF
  * @param commands whether to write RESP commands instead of RDB
  * @param stamped whether the commands start with a timestamp annotation
@@ -29,7 +31,7 @@ record DumpStyle(
         long nowMillis,
         long usedMemoryBytes,
         @Nullable ReplicationPoint point,
-        boolean expiringFields,
+        RdbVersion version,
         boolean aofBase,
         boolean commands,
         boolean stamped,
@@ -43,15 +45,17 @@ record DumpStyle(
             SnapshotEnvironment environment,
             @Nullable ReplicationPoint point,
             boolean aofBase) {
+        long nowMillis = environment.wallMillis().getAsLong() + keyspace.clockOffsetMillis();
         return new DumpStyle(
                 config.getBool("rdbcompression"),
                 config.getBool("rdbchecksum"),
                 EntryWriter.Usage.of(config.getString("maxmemory-policy")),
                 keyspace.lfuDecayMinutes(),
-                environment.wallMillis().getAsLong() + keyspace.clockOffsetMillis(),
+                nowMillis,
                 environment.usedMemoryBytes().getAsLong(),
                 point,
-                keyspace.hasExpiringFields(),
+                RdbVersion.oldestFor(DatasetFeatures.of(SnapshotContents.ALL, keyspace, List.of(), nowMillis)
+                        .keySet()),
                 aofBase,
                 aofBase && !config.getBool("aof-use-rdb-preamble"),
                 config.getBool("aof-timestamp-enabled"),
@@ -59,7 +63,8 @@ record DumpStyle(
                 config.getInt("rdb-key-save-delay"));
     }
 
-    DumpStyle withoutFunctions() {
+    /** Returns the style for a replica that requested these contents. */
+    DumpStyle of(SnapshotContents contents) {
         return new DumpStyle(
                 compression,
                 checksum,
@@ -68,11 +73,15 @@ record DumpStyle(
                 nowMillis,
                 usedMemoryBytes,
                 point,
-                expiringFields,
+                switch (contents) {
+                    case ALL -> version;
+                    case ALL_FOR_VALKEY -> RdbVersion.VALKEY_9;
+                    case FUNCTIONS, NOTHING -> RdbVersion.BASELINE;
+                },
                 aofBase,
                 commands,
                 stamped,
-                List.of(),
+                contents == SnapshotContents.NOTHING ? List.of() : functions,
                 keyDelayMicros);
     }
 
@@ -99,7 +108,7 @@ record DumpStyle(
 
     /** Writes the RDB header, the auxiliary fields and the function libraries. */
     void begin(RdbWriter out) throws IOException {
-        out.header(expiringFields);
+        out.header(version);
         out.aux("redis-ver", RedisVersion.TEXT);
         out.aux("redis-bits", 64);
         out.aux("ctime", nowMillis / 1000);

@@ -12,14 +12,20 @@ import dev.vedette.store.keyspace.value.SortedSetValue;
 import dev.vedette.store.keyspace.value.StreamConsumer;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
+import dev.vedette.store.keyspace.value.StreamIdempotency;
 import dev.vedette.store.keyspace.value.StreamValue;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.wire.rdb.DataFeature;
+import dev.vedette.wire.rdb.RdbIdempotence;
 import dev.vedette.wire.rdb.RdbStream;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Writes keyspace entries in RDB format. Entries that a snapshot holds may be written from any thread. */
-public final class EntryWriter {
+final class EntryWriter {
 
     /** The eviction metadata to write for each key, which depends on maxmemory-policy. */
     enum Usage {
@@ -63,38 +69,19 @@ public final class EntryWriter {
         byte[] key = Entries.keyArray(entry);
         int offset = Entries.keyOffset(entry);
         int length = Entries.keyLength(entry);
-        switch (Entries.value(entry)) {
-            case null -> string(key, offset, length, entry);
-            case StringValue string -> out.string(key, offset, length, string.array(), 0, string.length());
-            case ListValue list -> {
-                out.beginList(key, offset, length, list.size());
-                elements(out, list);
-            }
-            case SetValue set -> {
-                out.beginSet(key, offset, length, set.size());
-                elements(out, set);
-            }
-            case HashValue hash -> {
-                long earliest = hash.nextFieldExpiryMillis();
-                if (earliest == Long.MAX_VALUE) {
-                    out.beginHash(key, offset, length, hash.size());
-                } else {
-                    out.beginExpiringHash(key, offset, length, hash.size(), earliest);
-                }
-                elements(out, hash);
-            }
-            case SortedSetValue sorted -> {
-                out.beginZset(key, offset, length, sorted.size());
-                elements(out, sorted);
-            }
-            case StreamValue stream -> {
-                out.beginStream(key, offset, length, stream.blockCount());
-                parts(out, stream);
-            }
-            case OpaqueValue opaque ->
-                out.opaque(key, offset, length, opaque.rdbType(), opaque.payload(), 0, opaque.payload().length);
-            case Value other -> throw unknown(other);
+        Value value = Entries.value(entry);
+        if (value == null) {
+            string(key, offset, length, entry);
+            return;
         }
+        for (DataFeature feature : DatasetFeatures.of(value, nowMillis)) {
+            if (!out.version().holds(feature)) {
+                throw new IOException("Can't store key " + Quoting.quote(Entries.key(entry)) + " in RDB version "
+                        + out.version().number() + ": it has " + feature.requirement());
+            }
+        }
+        out.nextKey(key, offset, length);
+        write(out, value);
     }
 
     private void string(byte[] key, int offset, int length, Object packed) throws IOException {
@@ -111,16 +98,21 @@ public final class EntryWriter {
         }
     }
 
-    /** Writes an entry's type and value without its key, for DUMP. */
-    public static void writeValue(RdbWriter out, Object entry) throws IOException {
-        switch (Entries.value(entry)) {
-            case null -> {
-                if (Entries.isInteger(entry)) {
-                    out.string(Entries.integer(entry));
-                } else {
-                    out.string(Entries.stringArray(entry), Entries.stringOffset(entry), Entries.stringLength(entry));
-                }
-            }
+    /** Writes an entry's type and value without its key. */
+    static void writeValue(RdbWriter out, Object entry) throws IOException {
+        Value value = Entries.value(entry);
+        if (value != null) {
+            write(out, value);
+        } else if (Entries.isInteger(entry)) {
+            out.string(Entries.integer(entry));
+        } else {
+            out.string(Entries.stringArray(entry), Entries.stringOffset(entry), Entries.stringLength(entry));
+        }
+    }
+
+    /** Writes a value's type and content. The writer's format must hold the value's {@link Value#features}. */
+    static void write(RdbWriter out, Value value) throws IOException {
+        switch (value) {
             case StringValue string -> out.string(string.array(), 0, string.length());
             case ListValue list -> {
                 out.beginList(list.size());
@@ -137,7 +129,7 @@ public final class EntryWriter {
                 } else {
                     out.beginExpiringHash(hash.size(), earliest);
                 }
-                elements(out, hash);
+                elements(out, hash, earliest != Long.MAX_VALUE);
             }
             case SortedSetValue sorted -> {
                 out.beginZset(sorted.size());
@@ -170,8 +162,7 @@ public final class EntryWriter {
         }
     }
 
-    private static void elements(RdbWriter out, HashValue hash) throws IOException {
-        boolean expiring = hash.nextFieldExpiryMillis() != Long.MAX_VALUE;
+    static void elements(RdbWriter out, HashValue hash, boolean expiring) throws IOException {
         try {
             hash.forEach((fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
                 try {
@@ -223,6 +214,30 @@ public final class EntryWriter {
         for (StreamGroup group : stream.groups()) {
             group(out, group);
         }
+        // For an older format, the callers have checked that only expired records and the counters are lost.
+        if (out.version().holds(DataFeature.STREAM_IDEMPOTENCE)) {
+            out.streamIdempotence(idempotence(stream.idempotency()));
+        }
+    }
+
+    private static RdbIdempotence idempotence(StreamIdempotency state) {
+        List<RdbIdempotence.Producer> producers = new ArrayList<>();
+        for (StreamIdempotency.Producer producer : state.producers()) {
+            List<RdbIdempotence.Message> messages = producer.messages().stream()
+                    .map(message -> new RdbIdempotence.Message(
+                            message.iid(),
+                            message.entry().millis(),
+                            message.entry().sequence()))
+                    .toList();
+            producers.add(new RdbIdempotence.Producer(producer.id(), messages));
+        }
+        boolean unset = state.durationSeconds() == 0;
+        return new RdbIdempotence(
+                unset ? RdbIdempotence.UNUSED.durationSeconds() : state.durationSeconds(),
+                unset ? RdbIdempotence.UNUSED.maxSize() : state.maxSize(),
+                producers,
+                state.added(),
+                state.duplicates());
     }
 
     private static void group(RdbWriter out, StreamGroup group) throws IOException {
@@ -234,11 +249,15 @@ public final class EntryWriter {
         }
         out.streamConsumers(group.consumers().size());
         for (StreamConsumer consumer : group.consumers()) {
-            out.streamConsumer(consumer.name(), consumer.seenAtMillis(), consumer.pending());
+            out.streamConsumer(consumer.name(), consumer.seenAtMillis(), consumer.activeAtMillis(), consumer.pending());
             StreamConsumer.Owned owned = consumer.ownedIds();
             while (owned.next()) {
                 out.streamOwned(owned.millis(), owned.sequence());
             }
+        }
+        out.streamNackedCount(group.released());
+        for (StreamId id : group.releasedIds()) {
+            out.streamNacked(id.millis(), id.sequence());
         }
     }
 }

@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +66,7 @@ final class KeyspaceBuilder extends ValueBuilder {
 
     private final List<LoadedDump.DroppedKey> dropped = new ArrayList<>();
     private final List<byte[]> functions = new ArrayList<>();
+    private final Set<String> skippedMetadata = new HashSet<>();
     private long keysLoaded;
     private long emptyKeys;
     private long moduleKeys;
@@ -140,6 +143,7 @@ final class KeyspaceBuilder extends ValueBuilder {
         String field = new String(name, StandardCharsets.ISO_8859_1);
         switch (field) {
             case "redis-ver" -> log.log(INFO, "Loading RDB produced by version " + value);
+            case "valkey-ver" -> log.log(INFO, "Loading RDB produced by Valkey version " + value);
             case "ctime" -> log.log(INFO, "RDB age " + Math.max(0, nowMillis / 1000 - number(value)) + " seconds");
             case "used-mem" -> {
                 usedMemoryBytes = number(value);
@@ -214,12 +218,22 @@ final class KeyspaceBuilder extends ValueBuilder {
 
     @Override
     public void module(byte[] name, String type) {
+        super.module(name, type);
         if (moduleKeys++ < KEYS_LOGGED) {
             log.log(
                     WARNING,
-                    "Key '" + new String(name, StandardCharsets.ISO_8859_1) + "' holds a value of module type '" + type
-                            + "'. Modules are not supported: the value is saved and replicated unchanged, but no"
+                    "Key '" + new String(name, StandardCharsets.ISO_8859_1) + "' holds a value of "
+                            + (type.equals("array") ? "type '" : "module type '") + type
+                            + "', which is not supported: the value is saved and replicated unchanged, but no"
                             + " command can read it.");
+        }
+    }
+
+    @Override
+    public void keyMetadata(byte[] name, String className, boolean optional) throws IOException {
+        super.keyMetadata(name, className, optional);
+        if (skippedMetadata.size() < KEYS_LOGGED && skippedMetadata.add(className)) {
+            log.log(WARNING, "Skipping the optional key metadata of module class '" + className + "'");
         }
     }
 

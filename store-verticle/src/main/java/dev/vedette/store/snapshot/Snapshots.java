@@ -92,8 +92,8 @@ public final class Snapshots {
         DumpStyle style = DumpStyle.now(config, state, keyspace, environment, cut.point(), false);
         SnapshotContents contents = request.contents();
         Snapshot snapshot = Snapshot.of(
-                contents == SnapshotContents.ALL ? keyspace : Keyspace.of(1),
-                contents == SnapshotContents.NOTHING ? style.withoutFunctions() : style,
+                contents.hasKeys() ? keyspace : Keyspace.of(1),
+                style.of(contents),
                 sink,
                 environment,
                 keys -> state.streamKeysProcessed = keys,

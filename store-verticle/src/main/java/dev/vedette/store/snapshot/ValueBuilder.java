@@ -11,12 +11,15 @@ import dev.vedette.store.keyspace.value.SortedSetValue;
 import dev.vedette.store.keyspace.value.StreamConsumer;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
+import dev.vedette.store.keyspace.value.StreamIdempotency;
 import dev.vedette.store.keyspace.value.StreamValue;
 import dev.vedette.wire.rdb.RdbFormatException;
+import dev.vedette.wire.rdb.RdbIdempotence;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbStream;
 import dev.vedette.wire.rdb.RdbVisitor;
 import java.io.IOException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,7 @@ public abstract class ValueBuilder implements RdbVisitor {
     private @Nullable StreamGroup group;
     private @Nullable StreamConsumer consumer;
     private long ownerless;
+    private String opaqueTypeName = "module";
 
     protected ValueBuilder(ServerConfig config) {
         this.hashEntriesMax = config.getInt("hash-max-listpack-entries");
@@ -58,8 +62,13 @@ public abstract class ValueBuilder implements RdbVisitor {
     protected abstract void built(byte[] name, RdbMeta about, Value value) throws IOException;
 
     @Override
+    public void module(byte[] name, String type) {
+        opaqueTypeName = type;
+    }
+
+    @Override
     public void opaque(byte[] name, RdbMeta about, int type, byte[] payload) throws IOException {
-        built(name, about, new OpaqueValue(type, payload));
+        built(name, about, new OpaqueValue(opaqueTypeName, type, payload));
     }
 
     private void begin(byte[] name, RdbMeta about, int hint) {
@@ -219,6 +228,40 @@ public abstract class ValueBuilder implements RdbVisitor {
         if (consumer == null) {
             throw RdbFormatException.corrupt("Duplicate stream consumer detected.");
         }
+        consumer.active(seenAtMillis); // the best estimate, for the formats that lack the active time
+    }
+
+    @Override
+    public void streamConsumerActive(long activeAtMillis) {
+        Objects.requireNonNull(consumer).active(activeAtMillis);
+    }
+
+    @Override
+    public void streamNacked(long millis, long sequence) throws IOException {
+        StreamGroup of = begunGroup();
+        long position = of.findPending(new StreamId(millis, sequence));
+        if (position < 0) {
+            throw RdbFormatException.corrupt("Stream NACK zone entry not found in group global PEL");
+        }
+        if (of.owner(position) != null || of.isReleased(position)) {
+            throw RdbFormatException.corrupt("Stream NACK zone entry has a consumer or is listed twice");
+        }
+        of.release(position, of.deliveries(position));
+        ownerless--;
+    }
+
+    @Override
+    public void streamIdempotence(RdbIdempotence state) {
+        StreamIdempotency idempotency = ((StreamValue) begun()).idempotency();
+        if (!state.isDefault()) {
+            idempotency.configure((int) state.durationSeconds(), (int) state.maxSize());
+        }
+        for (RdbIdempotence.Producer producer : state.producers()) {
+            for (RdbIdempotence.Message message : producer.messages()) {
+                idempotency.record(producer.id(), message.id(), new StreamId(message.millis(), message.sequence()));
+            }
+        }
+        idempotency.setCounters(state.added(), state.duplicates());
     }
 
     @Override

@@ -60,6 +60,8 @@ class ServerConfigTest {
         actual.remove("dir");
         assertEquals("0", actual.remove("repl-backlog-max-size"));
         assertEquals("no", actual.remove("replica-refuse-empty-master"));
+        assertEquals("redis-7.0", actual.remove("repl-assumed-replica-version"));
+        assertEquals("redis", actual.remove("dump-payload-format"));
         assertEquals("no", actual.remove("aof-recover-tail"));
         assertEquals("yes", actual.remove("warm-up"));
         assertEquals(expected, actual);

@@ -4,8 +4,15 @@ package dev.vedette.bus.local;
 public enum SnapshotContents {
     /** All keys and all function libraries. */
     ALL,
+    /** The same in the format of Valkey 9, which cannot read Redis's encoding of hash field TTLs. */
+    ALL_FOR_VALKEY,
     /** Only the function libraries. */
     FUNCTIONS,
     /** No keys or libraries, for a client that needs only the stream. */
-    NOTHING
+    NOTHING;
+
+    /** Returns true if the snapshot includes the keys. */
+    public boolean hasKeys() {
+        return this == ALL || this == ALL_FOR_VALKEY;
+    }
 }

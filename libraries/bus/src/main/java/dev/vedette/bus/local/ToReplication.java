@@ -64,6 +64,7 @@ public sealed interface ToReplication {
      * @param rdbOnly REPLCONF rdb-only 1: close the connection after the RDB transfer
      * @param contents the selection made by REPLCONF rdb-filter-only; anything but ALL is sent diskless and requires
      *     {@code eof}
+     * @param profile the replica's version, and the features that it needs for a full sync
      */
     record ReplicaLink(
             long clientId,
@@ -77,7 +78,8 @@ public sealed interface ToReplication {
             String replid,
             long offset,
             boolean rdbOnly,
-            SnapshotContents contents)
+            SnapshotContents contents,
+            ReplicaProfile profile)
             implements ToReplication {}
 
     /**

@@ -18,17 +18,23 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Access;
+import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.snapshot.EntryWriter;
+import dev.vedette.store.keyspace.value.HashValue;
+import dev.vedette.store.snapshot.Payloads;
 import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.store.snapshot.ValueBuilder;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
+import dev.vedette.wire.rdb.RdbVersion;
+import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** DUMP and RESTORE: serialize and deserialize single values in RDB format. */
@@ -37,6 +43,8 @@ public final class DumpCommands {
     private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ABSTTL = "ABSTTL".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] HPEXPIREAT = "HPEXPIREAT".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] FIELDS = "FIELDS".getBytes(StandardCharsets.US_ASCII);
     private static final String COMPLEXITY = "O(N*M) for N elements of M bytes.";
 
     private final Instance instance;
@@ -83,8 +91,12 @@ public final class DumpCommands {
             call.out().nil();
             return;
         }
-        boolean compression = instance.config.getBool("rdbcompression");
-        call.out().bulk(DumpPayload.write(compression, out -> EntryWriter.writeValue(out, entry)));
+        ServerVersion announced = call.session().replica.version();
+        boolean valkey = announced == null
+                ? instance.config.getString("dump-payload-format").equals("valkey")
+                : announced.product() == ServerVersion.Product.VALKEY;
+        Payloads payloads = new Payloads(instance.config, call.nowMillis());
+        call.out().bulk(valkey ? payloads.forValkey(entry) : payloads.of(entry));
     }
 
     // ------------------------------------------------------------------ RESTORE
@@ -156,7 +168,8 @@ public final class DumpCommands {
             call.fail("ERR Invalid TTL value, must be >= 0");
             return;
         }
-        Restored restored = read(call);
+        byte[] payload = call.bytes(3);
+        Restored restored = read(call, payload);
         if (restored == null) {
             return;
         }
@@ -174,8 +187,10 @@ public final class DumpCommands {
             restored.putAt(call, 1, expireAt);
             setAccessStats(call, options);
             call.modified(1, NotifyClass.GENERIC, "restore");
-            if (ttl != 0 && !options.absolute) {
-                propagate(call, expireAt);
+            if (DumpPayload.version(payload) > RdbVersion.REDIS_7_0.number()) {
+                propagatePortably(call, options, expireAt);
+            } else if (ttl != 0 && !options.absolute) {
+                propagate(call, options, expireAt, payload);
             }
         }
         call.out().ok();
@@ -184,16 +199,48 @@ public final class DumpCommands {
     /**
      * Propagates the command with an absolute expiry time (ABSTTL), so that replication delay does not extend the TTL.
      */
-    private static void propagate(Call call, long expireAt) {
-        call.propagation().begin(call.argc() + 1);
+    private static void propagate(Call call, Options options, long expireAt, byte[] payload) {
+        boolean relative = expireAt != -1 && !options.absolute;
+        call.propagation().begin(call.argc() + (relative ? 1 : 0));
         for (int i = 0; i < call.argc(); i++) {
-            if (i == 2) {
+            if (i == 2 && relative) {
                 call.propagation().integer(expireAt);
+            } else if (i == 3) {
+                call.propagation().arg(payload);
             } else {
                 call.propagation().copyArg(i);
             }
         }
-        call.propagation().arg(ABSTTL);
+        if (relative) {
+            call.propagation().arg(ABSTTL);
+        }
+    }
+
+    /**
+     * Propagates a newer server's payload in the oldest format that holds the value. Field TTLs follow as commands,
+     * because Redis and Valkey cannot read each other's encoding of them.
+     */
+    private void propagatePortably(Call call, Options options, long expireAt) {
+        Args args = call.args();
+        Object entry = Objects.requireNonNull(call.db().peekRaw(args.array(1), args.offset(1), args.length(1)));
+        Payloads payloads = new Payloads(instance.config, call.nowMillis());
+        if (!(Entries.value(entry) instanceof HashValue hash)) {
+            propagate(call, options, expireAt, payloads.of(entry));
+            return;
+        }
+        propagate(call, options, expireAt, payloads.withoutFieldTtls(hash));
+        hash.forEach((fields, offset, length, values, valueOffset, valueLength) -> {
+            long fieldExpireAt = hash.expireAt(fields, offset, length);
+            if (fieldExpireAt >= 0) {
+                call.propagation().begin(6);
+                call.propagation().arg(HPEXPIREAT);
+                call.propagation().copyArg(1);
+                call.propagation().integer(fieldExpireAt);
+                call.propagation().arg(FIELDS);
+                call.propagation().integer(1);
+                call.propagation().arg(Arrays.copyOfRange(fields, offset, offset + length));
+            }
+        });
     }
 
     private static void setAccessStats(Call call, Options options) {
@@ -209,10 +256,10 @@ public final class DumpCommands {
     }
 
     /** Parses the payload. Replies with an error and returns null if it is invalid or empty. */
-    private @Nullable Restored read(Call call) {
+    private @Nullable Restored read(Call call, byte[] payload) {
         Restored restored = new Restored(instance.config);
         try {
-            DumpPayload.read(call.bytes(3), !persistence.skipChecksumValidation, restored);
+            DumpPayload.read(payload, !persistence.skipChecksumValidation, restored);
             if (!restored.isEmpty()) {
                 return restored;
             }

@@ -192,7 +192,7 @@ public final class KeyCommands {
 
     private static void type(Call call) {
         Object entry = call.lookupNoTouch(1);
-        call.out().simple(entry == null ? "none" : Entries.type(entry).word());
+        call.out().simple(entry == null ? "none" : Entries.typeName(entry));
     }
 
     // ------------------------------------------------------------------ rename, move and copy

@@ -23,21 +23,25 @@ import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.session.EndlessWait;
 import dev.vedette.store.session.Session;
-import dev.vedette.store.snapshot.EntryWriter;
-import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.store.snapshot.DatasetFeatures;
+import dev.vedette.store.snapshot.Payloads;
+import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * MIGRATE: moves keys to another server. The client blocks until the target replies, but the event loop does not.
- * Meanwhile, commands that would write to the keys wait in {@link dev.vedette.store.client.Migrations}.
+ * Hashes with field TTLs that the target rejects are sent again in Valkey's format. Meanwhile, commands that would write to the keys wait in {@link dev.vedette.store.client.Migrations}.
  */
 public final class MigrateCommand {
 
     private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
+    private static final String TARGET_ERROR = "ERR Target instance replied with error: ";
     private static final int FIRST_OPTION = 6;
     private static final long DEFAULT_TIMEOUT_MILLIS = 1000;
 
@@ -169,12 +173,18 @@ public final class MigrateCommand {
             return;
         }
         Transfer transfer = new Transfer(call, options.copy);
+        Payloads payloads = new Payloads(instance.config, call.nowMillis());
         List<List<byte[]>> commands = new ArrayList<>();
         for (int arg : keyArgs(args)) {
             Object entry = call.lookupNoTouch(arg);
             if (entry != null) {
-                transfer.keys.add(args.bytes(arg));
-                commands.add(restore(call, args.bytes(arg), entry, options.replace));
+                byte[] key = args.bytes(arg);
+                Set<DataFeature> features = payloads.features(entry);
+                List<byte[]> forValkey = features.contains(DataFeature.FIELD_TTL)
+                        ? restore(call, key, entry, payloads.forValkey(entry), options.replace)
+                        : null;
+                transfer.items.add(new Item(key, features, forValkey));
+                commands.add(restore(call, key, entry, payloads.of(entry), options.replace));
             }
         }
         if (commands.isEmpty()) {
@@ -197,19 +207,43 @@ public final class MigrateCommand {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private List<byte[]> restore(Call call, byte[] key, Object entry, boolean replace) {
+    private static List<byte[]> restore(Call call, byte[] key, Object entry, byte[] payload, boolean replace) {
         long expireAt = Entries.expireAt(entry);
         long left = expireAt < 0 ? 0 : Math.max(1, expireAt - call.nowMillis());
-        boolean compression = instance.config.getBool("rdbcompression");
-        List<byte[]> words = new ArrayList<>(List.of(
-                ascii("RESTORE"),
-                key,
-                ascii(Long.toString(left)),
-                DumpPayload.write(compression, out -> EntryWriter.writeValue(out, entry))));
+        List<byte[]> words = new ArrayList<>(List.of(ascii("RESTORE"), key, ascii(Long.toString(left)), payload));
         if (replace) {
             words.add(ascii("REPLACE"));
         }
         return words;
+    }
+
+    /** One key of a transfer. */
+    private static final class Item {
+        private final byte[] key;
+        private final Set<DataFeature> features;
+        /** The RESTORE command to try if the target rejects the first payload. */
+        private final @Nullable List<byte[]> forValkey;
+        /** The target's latest reply, or null if it has not arrived. */
+        private @Nullable Reply reply;
+
+        Item(byte[] key, Set<DataFeature> features, @Nullable List<byte[]> forValkey) {
+            this.key = key;
+            this.features = features;
+            this.forValkey = forValkey;
+        }
+
+        boolean isFormatRejected() {
+            return reply instanceof Reply.Error(String text)
+                    && (text.contains("DUMP payload version") || text.contains("Bad data format"));
+        }
+
+        /** Returns the likely cause of a rejected payload, or an empty string. */
+        String explanation(int database) {
+            return !isFormatRejected() || features.isEmpty()
+                    ? ""
+                    : " (" + DatasetFeatures.describeKey(key, database) + " has "
+                            + Collections.max(features).requirement() + ")";
+        }
     }
 
     /** A MIGRATE in progress, waiting for the target's replies. */
@@ -223,7 +257,8 @@ public final class MigrateCommand {
         private final Database database;
         private final boolean copy;
         private final long startNanos = System.nanoTime();
-        private final List<byte[]> keys = new ArrayList<>();
+        private final List<Item> items = new ArrayList<>();
+        private @Nullable String openingError;
 
         Transfer(Call call, boolean copy) {
             this.call = call;
@@ -239,35 +274,77 @@ public final class MigrateCommand {
         void begin(OtherServers.Address address, List<List<byte[]>> opening, List<List<byte[]>> commands) {
             call.waitFor(this);
             call.propagation().suppress();
-            migrations.begin(database.number(), keys);
-            int openings = opening.size();
-            otherServers.ask(
-                    address,
-                    opening,
-                    commands,
-                    replies -> dispatcher.scripts().afterwards(() -> onReplies(replies, openings)));
+            migrations.begin(database.number(), keys());
+            send(address, opening, items, commands, () -> retryForValkey(address, opening));
+        }
+
+        private List<byte[]> keys() {
+            return items.stream().map(item -> item.key).toList();
+        }
+
+        /** Sends one command per item, stores the replies and then runs {@code next}. */
+        private void send(
+                OtherServers.Address address,
+                List<List<byte[]>> opening,
+                List<Item> sent,
+                List<List<byte[]>> commands,
+                Runnable next) {
+            otherServers.ask(address, opening, commands, replies -> {
+                for (int i = Math.min(opening.size(), replies.size()) - 1; i >= 0; i--) {
+                    if (replies.get(i) instanceof Reply.Error(String text)) {
+                        openingError = TARGET_ERROR + text;
+                    }
+                }
+                if (replies.isEmpty()) {
+                    openingError = "IOERR error or timeout writing to target instance";
+                }
+                for (int i = 0; i < sent.size(); i++) {
+                    int at = opening.size() + i;
+                    sent.get(i).reply = at < replies.size() ? replies.get(at) : null;
+                }
+                dispatcher.scripts().afterwards(next);
+            });
+        }
+
+        private void retryForValkey(OtherServers.Address address, List<List<byte[]>> opening) {
+            List<Item> again = new ArrayList<>();
+            List<List<byte[]>> commands = new ArrayList<>();
+            for (Item item : items) {
+                if (item.forValkey != null && item.isFormatRejected()) {
+                    again.add(item);
+                    commands.add(item.forValkey);
+                }
+            }
+            if (again.isEmpty()) {
+                finish();
+            } else {
+                send(address, opening, again, commands, this::finish);
+            }
         }
 
         /** Deletes the keys that the target restored (unless COPY), then replies with OK or the first error. */
-        private void onReplies(List<Reply> replies, int openings) {
+        private void finish() {
             instance.clock.tick();
-            String error = replies.size() < openings + keys.size()
-                    ? "IOERR error or timeout " + (replies.isEmpty() ? "writing" : "reading") + " to target instance"
-                    : null;
+            String error = null;
             List<byte[]> restored = new ArrayList<>();
-            for (int i = replies.size() - 1; i >= 0; i--) {
-                if (replies.get(i) instanceof Reply.Error(String text)) {
-                    error = "ERR Target instance replied with error: " + text;
-                } else if (i >= openings) {
-                    restored.add(keys.get(i - openings));
+            for (Item item : items.reversed()) {
+                if (item.reply instanceof Reply.Error(String text)) {
+                    error = TARGET_ERROR + text + item.explanation(database.number());
+                } else if (item.reply != null) {
+                    restored.add(item.key);
+                } else if (error == null) {
+                    error = "IOERR error or timeout reading to target instance";
                 }
+            }
+            if (openingError != null) {
+                error = openingError;
             }
             if (!copy && !dataset.replication.isReplica()) {
                 remove(restored);
             } else if (!copy) {
                 error = "ERR this server became a replica during MIGRATE; the keys were copied but not deleted";
             }
-            migrations.end(database.number(), keys);
+            migrations.end(database.number(), keys());
             String finalError = error;
             if (session.waiting == this) {
                 long nanos = System.nanoTime() - startNanos;

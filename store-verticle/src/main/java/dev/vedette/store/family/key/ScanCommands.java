@@ -98,7 +98,7 @@ public final class ScanCommands {
                 return;
             }
             String type = options.type();
-            if (type == null || Entries.type(entry).word().equalsIgnoreCase(type)) {
+            if (type == null || Entries.typeName(entry).equalsIgnoreCase(type)) {
                 writeKey(call.out(), entry);
                 written++;
             }

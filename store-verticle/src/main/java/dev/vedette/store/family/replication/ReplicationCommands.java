@@ -12,6 +12,7 @@ import static dev.vedette.commands.CommandFlag.NO_MULTI;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore.LinkState;
@@ -24,7 +25,9 @@ import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.command.AccessControl;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.AckWait;
 import dev.vedette.store.role.AckWait.Goal;
 import dev.vedette.store.role.Failover;
@@ -34,19 +37,27 @@ import dev.vedette.store.role.TailWait;
 import dev.vedette.store.session.ReplicaDetails;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.snapshot.DatasetFeatures;
 import dev.vedette.syntax.Words;
+import dev.vedette.wire.rdb.RdbVersion;
+import dev.vedette.wire.rdb.ServerVersion;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Replication commands: REPLICAOF, ROLE, WAIT, WAITAOF, PSYNC, SYNC, REPLCONF and FAILOVER. */
 public final class ReplicationCommands {
 
     private static final int ANNOUNCED_IP_BYTES_MAX = 255;
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.\\d{1,3}");
     private static final String GROUP = "server";
 
     private final System.Logger log;
+    private final ServerConfig config;
     private final Dataset dataset;
     private final Roles roles;
     private final Failover failover;
@@ -54,13 +65,14 @@ public final class ReplicationCommands {
     private final AccessControl access;
 
     public ReplicationCommands(
-            System.Logger log,
+            Instance instance,
             Dataset dataset,
             Roles roles,
             Failover failover,
             ReplicationOutbox outbox,
             AccessControl access) {
-        this.log = log;
+        this.log = instance.log;
+        this.config = instance.config;
         this.dataset = dataset;
         this.access = access;
         this.roles = roles;
@@ -341,6 +353,17 @@ public final class ReplicationCommands {
         }
         session.kind = Session.Kind.REPLICA;
         ReplicaDetails details = session.replica;
+        ServerVersion version = details.version();
+        boolean valkeyFormat = details.contents == SnapshotContents.ALL
+                && details.eof
+                && version != null
+                && RdbVersion.of(version) == RdbVersion.VALKEY_9;
+        SnapshotContents contents = valkeyFormat ? SnapshotContents.ALL_FOR_VALKEY : details.contents;
+        ReplicaProfile profile = new ReplicaProfile(
+                version,
+                Objects.requireNonNull(ServerVersion.parse(config.getString("repl-assumed-replica-version"))),
+                DatasetFeatures.of(
+                        contents, dataset.keyspace, dataset.persistence.functionLibraries, call.nowMillis()));
         outbox.tell(new ToReplication.ReplicaLink(
                 session.id(),
                 handed.socket(),
@@ -353,7 +376,8 @@ public final class ReplicationCommands {
                 replid,
                 offset,
                 details.rdbOnly,
-                details.contents));
+                contents,
+                profile));
     }
 
     /** Returns the replica's announced IP address, or its remote address if it announced none. */
@@ -432,6 +456,15 @@ public final class ReplicationCommands {
             case "capa" -> {
                 details.eof |= call.args().is(i + 1, "eof");
                 details.psync2 |= call.args().is(i + 1, "psync2");
+                details.vedette |= call.args().is(i + 1, ReplicaProfile.CAPABILITY);
+            }
+            case "version" -> {
+                Matcher parts = VERSION.matcher(value);
+                if (!parts.matches()) {
+                    return "ERR Unrecognized version format: " + value;
+                }
+                details.valkeyVersion =
+                        ServerVersion.valkey(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
             }
             case "rdb-only" -> {
                 if (!call.args().isInteger(i + 1)) {

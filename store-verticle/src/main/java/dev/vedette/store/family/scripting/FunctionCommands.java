@@ -20,9 +20,11 @@ import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.snapshot.PersistenceState;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormatException;
+import dev.vedette.wire.rdb.RdbVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -318,13 +320,15 @@ public final class FunctionCommands {
     // ------------------------------------------------------------------ dumps
 
     private void dump(Call call) {
-        List<byte[]> sources = persistence.functionLibraries;
-        boolean compression = config.getBool("rdbcompression");
-        call.out().bulk(DumpPayload.write(compression, out -> {
+        call.out().bulk(payload(persistence.functionLibraries));
+    }
+
+    private byte[] payload(List<byte[]> sources) {
+        return DumpPayload.write(config.getBool("rdbcompression"), out -> {
             for (byte[] source : sources) {
                 out.function(source);
             }
-        }));
+        });
     }
 
     private void restore(Call call) {
@@ -343,6 +347,11 @@ public final class FunctionCommands {
         try {
             scripting.libraries().restore(sources, policy);
             call.addChanges(1);
+            // Replicas reject a payload whose RDB version is newer than their own.
+            if (DumpPayload.version(call.bytes(2)) > RdbVersion.REDIS_7_0.number()) {
+                call.propagation()
+                        .command(call.bytes(0), call.bytes(1), payload(sources), ByteText.bytes(policy.name()));
+            }
             call.out().ok();
         } catch (Library.BadLibraryException bad) {
             call.fail(bad.error());

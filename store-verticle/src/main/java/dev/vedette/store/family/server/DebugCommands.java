@@ -26,6 +26,7 @@ import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.session.Replies;
+import dev.vedette.store.snapshot.Payloads;
 import dev.vedette.syntax.Glob;
 import dev.vedette.wire.resp.RedisVersion;
 import java.nio.charset.StandardCharsets;
@@ -125,7 +126,7 @@ public final class DebugCommands {
         sub("htstats-key", 3, 3, DebugCommands::valueStats);
         sub("listpack", 3, 3, this::listpack);
         sub("log", 3, 3, this::log);
-        sub("object", 3, 3, DebugCommands::object);
+        sub("object", 3, 3, this::object);
         sub("panic", 2, any, call -> crash("DEBUG PANIC"));
         sub("assert", 2, any, call -> crash("DEBUG ASSERT"));
         sub("segfault", 2, any, call -> crash("crashed by signal: 11, DEBUG SEGFAULT"));
@@ -218,7 +219,7 @@ public final class DebugCommands {
         call.out().ok();
     }
 
-    private static void object(Call call) {
+    private void object(Call call) {
         Object entry = entry(call);
         if (entry == null) {
             return;
@@ -229,7 +230,7 @@ public final class DebugCommands {
                 .append(" refcount:1 encoding:")
                 .append(Entries.encoding(entry))
                 .append(" serializedlength:")
-                .append(Entries.memoryBytes(entry))
+                .append(new Payloads(instance.config, call.nowMillis()).serializedLength(entry))
                 .append(" lru:")
                 .append(access)
                 .append(" lru_seconds_idle:")

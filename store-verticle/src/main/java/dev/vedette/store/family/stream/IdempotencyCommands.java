@@ -8,6 +8,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.keyspace.ValueFeature;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamIdempotency;
 import dev.vedette.store.keyspace.value.StreamValue;
@@ -78,6 +79,7 @@ public final class IdempotencyCommands {
         size = size == 0 ? state.maxSize() : size;
         if (duration != state.durationSeconds() || size != state.maxSize()) {
             state.configure(duration, size);
+            StreamCommands.noteFeature(call, ValueFeature.STREAM_IDEMPOTENCE);
             call.modifiedSilently(1);
         }
         call.out().ok();
@@ -131,6 +133,7 @@ public final class IdempotencyCommands {
         if (!id.equals(known)) {
             state.expire(call.nowMillis());
             state.record(call.bytes(2), call.bytes(3), id);
+            StreamCommands.noteFeature(call, ValueFeature.STREAM_IDEMPOTENCE);
             call.modifiedSilently(1);
         }
         call.out().ok();

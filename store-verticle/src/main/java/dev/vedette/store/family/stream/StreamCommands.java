@@ -14,6 +14,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.NotifyClass;
+import dev.vedette.store.keyspace.ValueFeature;
 import dev.vedette.store.keyspace.value.StreamCursor;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
@@ -128,6 +129,7 @@ public final class StreamCommands {
                 id, words(call.args()), first, words / 2, settings.streamNodeMaxBytes, settings.streamNodeMaxEntries);
         if (message != null) {
             message.record(stream, id);
+            noteFeature(call, ValueFeature.STREAM_IDEMPOTENCE);
         }
         EntryReplies.id(call.out(), id);
         call.modified(1, NotifyClass.STREAM, "xadd");
@@ -393,5 +395,11 @@ public final class StreamCommands {
         call.out().ok();
         call.addChanges(1);
         call.notifyOnly(1, NotifyClass.STREAM, "xsetid");
+    }
+
+    /** Records that the stream at argument 1 now needs a newer RDB version. */
+    static void noteFeature(Call call, ValueFeature feature) {
+        Args args = call.args();
+        call.db().noteFeature(args.array(1), args.offset(1), args.length(1), feature);
     }
 }

@@ -7,6 +7,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.keyspace.ValueFeature;
 import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
@@ -103,6 +104,7 @@ public final class StreamReleases {
         call.out().integer(released);
         call.addChanges(released);
         if (released > 0) {
+            StreamCommands.noteFeature(call, ValueFeature.STREAM_NACK);
             call.wake(1);
         }
     }

@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.ValueFeature;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +21,8 @@ final class FieldTimes {
     private final SortedSetValue times;
     /** The times beyond Redis's limit, which a score may round. Null if there are none. */
     private @Nullable Map<ByteBuffer, Long> exact;
+    /** The number of times that Redis cannot even load from a dump. */
+    private int farTimes;
     /** Cached, because {@link #successor} takes the sorted set's ordering away from this object. */
     private long earliestMillis;
 
@@ -38,7 +41,7 @@ final class FieldTimes {
     }
 
     boolean hasFarTimes() {
-        return exact != null;
+        return farTimes > 0;
     }
 
     /** Returns the field's expiry time, or -1. */
@@ -57,6 +60,7 @@ final class FieldTimes {
                 exact = new HashMap<>();
             }
             exact.put(ByteBuffer.wrap(Arrays.copyOfRange(field, offset, offset + length)), atMillis);
+            farTimes += atMillis > ValueFeature.LOADABLE_FIELD_EXPIRY_MAX_MILLIS ? 1 : 0;
         }
         times.put(field, offset, length, (double) atMillis, 0, PACKED_MAX, PACKED_FIELD_BYTES_MAX);
         changed();
@@ -70,7 +74,11 @@ final class FieldTimes {
     }
 
     private void forgetExact(byte[] field, int offset, int length) {
-        if (exact != null && exact.remove(ByteBuffer.wrap(field, offset, length)) != null && exact.isEmpty()) {
+        Long removed = exact == null ? null : exact.remove(ByteBuffer.wrap(field, offset, length));
+        if (removed != null && removed > ValueFeature.LOADABLE_FIELD_EXPIRY_MAX_MILLIS) {
+            farTimes--;
+        }
+        if (exact != null && exact.isEmpty()) {
             exact = null;
         }
     }
@@ -102,6 +110,7 @@ final class FieldTimes {
     private FieldTimes with(SortedSetValue sameTimes) {
         FieldTimes copy = new FieldTimes(sameTimes, earliestMillis);
         copy.exact = exact == null ? null : new HashMap<>(exact);
+        copy.farTimes = farTimes;
         return copy;
     }
 

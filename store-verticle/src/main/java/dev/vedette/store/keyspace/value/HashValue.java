@@ -4,12 +4,15 @@ import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.ElementGroup;
 import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.PackableValue;
+import dev.vedette.store.keyspace.ValueFeature;
 import dev.vedette.store.keyspace.ValueType;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -300,7 +303,15 @@ public final class HashValue extends PackableValue {
         return expiring == null ? Long.MAX_VALUE : expiring.earliestMillis();
     }
 
-    /** Returns whether a field expires after {@link #REDIS_FIELD_EXPIRY_MAX_MILLIS}, which only Valkey allows. */
+    @Override
+    public Set<ValueFeature> features(long nowMillis) {
+        if (hasFarFieldExpiry()) {
+            return EnumSet.of(ValueFeature.FIELD_TTL, ValueFeature.FAR_FIELD_TTL);
+        }
+        return nextFieldExpiryMillis() == Long.MAX_VALUE ? Set.of() : Set.of(ValueFeature.FIELD_TTL);
+    }
+
+    /** Returns whether a field expires too late for Redis to load it; see {@link ValueFeature#FAR_FIELD_TTL}. */
     public boolean hasFarFieldExpiry() {
         FieldTimes expiring = times();
         return expiring != null && expiring.hasFarTimes();

@@ -99,6 +99,12 @@ public final class StreamIdempotency {
         return producers == null && !custom;
     }
 
+    /** Like {@link #isPlain()}, but ignores the records that have expired at the given time. */
+    public boolean isPlain(long nowMillis) {
+        return !custom
+                && (producers == null || producers.values().stream().allMatch(window -> live(window, nowMillis) == 0));
+    }
+
     /** Returns the number of records ever added. */
     public long added() {
         return added;

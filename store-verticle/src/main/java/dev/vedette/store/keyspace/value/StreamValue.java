@@ -1,11 +1,14 @@
 package dev.vedette.store.keyspace.value;
 
 import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.ValueFeature;
 import dev.vedette.store.keyspace.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -147,6 +150,20 @@ public final class StreamValue extends Value {
     /** Returns the number of entries ever added. */
     public long entriesAdded() {
         return entriesAdded;
+    }
+
+    @Override
+    public Set<ValueFeature> features(long nowMillis) {
+        Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
+        if (!idempotency.isPlain(nowMillis)) {
+            features.add(ValueFeature.STREAM_IDEMPOTENCE);
+        }
+        for (StreamGroup group : groups()) {
+            if (group.released() > 0) {
+                features.add(ValueFeature.STREAM_NACK);
+            }
+        }
+        return features;
     }
 
     /** Returns the state of XADD's IDMP option. */

@@ -1,0 +1,150 @@
+package dev.vedette.replication.primary;
+
+import static java.lang.System.Logger.Level.INFO;
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.replication.node.NodeServices;
+import dev.vedette.replication.node.PeerQuery;
+import dev.vedette.wire.bus.ReplicationConfig;
+import dev.vedette.wire.rdb.DataFeature;
+import dev.vedette.wire.rdb.Requirement;
+import dev.vedette.wire.rdb.ServerVersion;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps data and commands away from replicas that cannot apply them. Redis and Valkey would skip such a command and
+ * still acknowledge its offset.
+ *
+ * <p>A replica is disconnected before the first such command. Its next PSYNC gets a full sync if it can hold the
+ * dataset, and otherwise an error with the reason. A replica that announces no version is probed when the version first
+ * matters.
+ */
+final class Compatibility {
+
+    private static final int STOPS_MAX = 1024;
+
+    /** The command at which a replica's stream was stopped. */
+    private record Stop(long position, Requirement requirement) {}
+
+    private final NodeServices node;
+    private final Replicas replicas;
+    private final SequencedMap<String, Stop> stopsByReplica = new LinkedHashMap<>();
+    private ReplicationConfig config;
+
+    Compatibility(NodeServices node, Replicas replicas, ReplicationConfig config) {
+        this.node = node;
+        this.replicas = replicas;
+        this.config = config;
+    }
+
+    void configure(ReplicationConfig newConfig) {
+        config = newConfig;
+    }
+
+    /** Runs {@code admit} once the replica's version is known, or at once if the version does not matter yet. */
+    void beforeSync(Replica replica, Runnable admit) {
+        boolean matters = !replica.link.profile().features().isEmpty() || stopsByReplica.containsKey(replica.name);
+        if (matters && replica.version == null) {
+            probe(replica, admit);
+        } else {
+            admit.run();
+        }
+    }
+
+    /** Returns false if a partial resync would stop at the same command as the replica's previous connection. */
+    boolean mayContinue(Replica replica) {
+        Stop stop = stopsByReplica.get(replica.name);
+        if (stop != null && replica.link.offset() - 1 <= stop.position() && !meets(replica, stop.requirement())) {
+            return false;
+        }
+        stopsByReplica.remove(replica.name);
+        return true;
+    }
+
+    /** Refuses the replica and returns true if it could not load a snapshot. */
+    boolean refusesFullSync(Replica replica) {
+        String reason = unloadable(replica);
+        if (reason == null) {
+            stopsByReplica.remove(replica.name);
+            return false;
+        }
+        String message = describe(replica) + " cannot load the dataset: " + reason;
+        node.log().log(WARNING, "Refusing a full sync. " + message + ". Upgrade the replica or remove that data.");
+        replicas.refuse(replica, "-ERR " + message + "\r\n");
+        return true;
+    }
+
+    private static @Nullable String unloadable(Replica replica) {
+        ServerVersion version = replica.version;
+        boolean needsValkeyFormat = version != null && version.product() == ServerVersion.Product.VALKEY;
+        for (Map.Entry<DataFeature, String> use :
+                replica.link.profile().features().entrySet()) {
+            Requirement requirement = use.getKey().requirement();
+            if (!meets(replica, requirement)) {
+                return use.getValue() + " has " + requirement;
+            }
+            if (use.getKey() == DataFeature.FIELD_TTL
+                    && needsValkeyFormat
+                    && replica.link.contents() != SnapshotContents.ALL_FOR_VALKEY) {
+                return use.getValue() + " has " + requirement.subject()
+                        + ", and Valkey's format is sent only after REPLCONF capa eof and REPLCONF version";
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Handles a replica whose stream has reached a command that it may not support.
+     *
+     * @param resume runs if the replica's version was unknown and has now been determined
+     */
+    void stopped(Replica replica, long position, Requirement requirement, Runnable resume) {
+        if (replica.version == null) {
+            probe(replica, resume);
+            return;
+        }
+        node.log().log(
+                WARNING,
+                describe(replica) + " cannot apply " + requirement + ". Disconnecting it at offset " + position
+                        + "; it needs a full sync.");
+        stopsByReplica.putLast(replica.name, new Stop(position, requirement));
+        if (stopsByReplica.size() > STOPS_MAX) {
+            stopsByReplica.pollFirstEntry();
+        }
+        // The empty write completes after the commands that precede the obstacle.
+        replica.write("", node.nowMillis()).onComplete(sent -> replicas.close(replica));
+    }
+
+    private void probe(Replica replica, Runnable then) {
+        PeerQuery.send(node.vertx(), config, replica.link.host(), replica.link.listeningPort(), VersionProbe.commands())
+                .map(VersionProbe::version)
+                .onComplete(probed -> {
+                    if (probed.succeeded()) {
+                        replica.version = probed.result();
+                    } else {
+                        replica.version = replica.link.profile().assumed();
+                        replica.versionAssumed = true;
+                        node.log().log(
+                                INFO,
+                                "Could not query the version of replica " + replica.name + " ("
+                                        + NodeServices.reason(probed.cause()) + "); assuming " + replica.version);
+                    }
+                    if (!replica.isGone()) {
+                        then.run();
+                    }
+                });
+    }
+
+    private static boolean meets(Replica replica, Requirement requirement) {
+        return replica.version != null && replica.version.meets(requirement);
+    }
+
+    private static String describe(Replica replica) {
+        return "Replica " + replica.name + " (" + replica.version
+                + (replica.versionAssumed ? " according to repl-assumed-replica-version)" : ")");
+    }
+}

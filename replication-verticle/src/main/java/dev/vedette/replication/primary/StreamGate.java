@@ -1,0 +1,44 @@
+package dev.vedette.replication.primary;
+
+import dev.vedette.replication.backlog.Backlog;
+import dev.vedette.wire.rdb.Requirement;
+import dev.vedette.wire.rdb.ServerVersion;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/** Scans the backlog ahead of one replica, so that it is sent only commands that it can apply. */
+final class StreamGate {
+
+    private static final int SLICE_BYTES_MAX = 256 * 1024;
+
+    private final Backlog.Cursor ahead;
+    private final StreamScanner scanner;
+
+    /** @param version the replica's version; while it is null, every command that Redis 7.0 lacks is an obstacle */
+    StreamGate(Backlog.Cursor ahead, @Nullable ServerVersion version) {
+        this.ahead = ahead;
+        this.scanner = new StreamScanner(ahead.position(), needed -> version != null && version.meets(needed));
+    }
+
+    /** Returns how many bytes from {@code position} on may be sent. */
+    long sendable(long position) {
+        while (scanner.cleared() == position && scanner.obstacle() == null) {
+            ByteBuf slice = ahead.next(SLICE_BYTES_MAX);
+            if (slice == null) {
+                break;
+            }
+            try {
+                scanner.scan(slice);
+            } finally {
+                slice.release();
+            }
+        }
+        return scanner.cleared() - position;
+    }
+
+    /** Returns the requirement that stops the stream at {@code position}, or null. */
+    @Nullable
+    Requirement obstacleAt(long position) {
+        return scanner.cleared() == position ? scanner.obstacle() : null;
+    }
+}
