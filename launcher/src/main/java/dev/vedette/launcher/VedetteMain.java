@@ -2,6 +2,7 @@ package dev.vedette.launcher;
 
 import dev.vedette.launcher.backup.BackupCommand;
 import dev.vedette.launcher.backup.CheckCommand;
+import dev.vedette.launcher.backup.ConvertCommand;
 import dev.vedette.launcher.backup.RestoreCommand;
 import dev.vedette.launcher.caches.CachesCommand;
 import dev.vedette.launcher.config.RawArguments;
@@ -13,7 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** {@code vedette}: the demo, backup, restore, data file checks and AOT caches. */
+/** {@code vedette}: the demo, backup, restore, data file checks, conversion and AOT caches. */
 @Command(
         name = "vedette",
         mixinStandardHelpOptions = true,
@@ -23,6 +24,7 @@ import picocli.CommandLine.IVersionProvider;
             BackupCommand.class,
             RestoreCommand.class,
             CheckCommand.class,
+            ConvertCommand.class,
             CachesCommand.class
         },
         synopsisSubcommandLabel = "COMMAND",

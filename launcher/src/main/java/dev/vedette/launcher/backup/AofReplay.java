@@ -1,22 +1,15 @@
 package dev.vedette.launcher.backup;
 
-import dev.vedette.launcher.log.NodeLog;
-import dev.vedette.launcher.log.ProcessLog;
-import dev.vedette.launcher.node.NodeVertx;
-import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.ConfigLine;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
@@ -35,20 +28,9 @@ final class AofReplay {
     static Path toRdb(List<FileReport> reports, ServerConfig target, Path directory) throws IOException, ToolException {
         copy(reports, Files.createDirectories(directory.resolve("appendonlydir")));
         Path logFile = Files.createFile(directory.resolve("log"));
-        NodeLog log = new NodeLog("replay");
-        log.setLevel("warning");
-        log.writeTo(logFile);
-        ProcessLog.install(log);
         ServerConfig config = configuration(reports, target, directory);
-        Vertx vertx = Vertx.vertx(NodeVertx.options(1));
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        ProcessLog.onFailure(done::completeExceptionally);
-        try {
-            ServerNode node = ServerNode.of(
-                    vertx, config, log, status -> done.completeExceptionally(new IOException("the server exited")));
-            Future<Void> saved = node.start().compose(loaded -> node.shutdown("TERM"));
-            saved.onComplete(done::complete, done::completeExceptionally);
-            done.join();
+        try (TemporaryServer server = new TemporaryServer(config, logFile)) {
+            server.await(node -> node.start().compose(loaded -> node.shutdown("TERM")));
         } catch (CompletionException failure) {
             if (failure.getCause() instanceof OutOfMemoryError full) {
                 throw full;
@@ -58,8 +40,6 @@ final class AofReplay {
             throw failure.getCause() instanceof DataNotLoadedException
                     ? ToolException.damaged(message)
                     : ToolException.failed(message);
-        } finally {
-            vertx.close();
         }
         return config.getPath("dbfilename");
     }

@@ -47,7 +47,7 @@ public final class BackupCommand extends Tool {
         Path file = Files.isDirectory(destination)
                 ? DurableFiles.timestamped(destination, "vedette-", ".rdb")
                 : destination;
-        requireReplaceable(file);
+        DurableFiles.requireReplaceable(file, force);
         if (Files.notExists(DurableFiles.parent(file))) {
             throw ToolException.failed("cannot write " + file + ": its directory does not exist");
         }
@@ -63,22 +63,13 @@ public final class BackupCommand extends Tool {
             }
             RdbFile rdb = verify(partial, server);
             rdb.addChecksum();
-            requireReplaceable(file);
+            DurableFiles.requireReplaceable(file, force);
             DurableFiles.publish(partial, file);
             out.println("Backed up " + rdb.keys() + (rdb.keys() == 1 ? " key (" : " keys (") + rdb.bytes()
                     + " bytes) from " + server.address() + " to " + file);
             return 0;
         } catch (IOException failure) {
             throw ToolException.failed("cannot write " + file, failure);
-        }
-    }
-
-    private void requireReplaceable(Path file) throws ToolException {
-        if (Files.exists(file) && !Files.isRegularFile(file)) {
-            throw ToolException.refused(file + " is not a regular file");
-        }
-        if (Files.exists(file) && !force) {
-            throw ToolException.refused(file + " exists; use --force to replace it");
         }
     }
 

@@ -23,12 +23,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description = "Verifies backups, RDB files and append-only files, and optionally cuts a damaged AOF tail.")
+        description = {
+            "Verifies backups, RDB files and append-only files, and optionally cuts a damaged AOF tail.",
+            "With --source, reports what a migration from a running Redis or Valkey would leave behind."
+        })
 public final class CheckCommand extends Tool {
 
     @Parameters(
             paramLabel = "PATH",
-            arity = "1..*",
+            arity = "0..*",
             description = "A backup, an RDB file, an AOF file, an AOF manifest or directory, or a data directory.")
     private List<Path> paths = List.of();
 
@@ -44,11 +47,26 @@ public final class CheckCommand extends Tool {
     @Mixin
     private final ServerSettings settings = new ServerSettings();
 
+    @Option(
+            names = "--source",
+            paramLabel = "HOST:PORT",
+            description = "Inspect this server instead of files: its data, the commands that its clients have used, its"
+                    + " settings and its ACL users. Downloads a snapshot to the temporary directory.")
+    private @Nullable String source;
+
+    @Mixin
+    private final AccessOptions access = new AccessOptions();
+
     /** Instantiated by picocli. */
     public CheckCommand() {}
 
     @Override
     int run(PrintWriter out) throws ToolException {
+        AccessOptions.require(paths.isEmpty() != (source == null), "specify either a PATH or --source HOST:PORT");
+        if (source != null) {
+            AccessOptions.require(!fix && !force, "--fix and --force do not apply to --source");
+            return SourceCheck.run(ConnectionOptions.of(source, access), out);
+        }
         ServerConfig config = settings.read();
         int status = 0;
         for (Path path : paths) {

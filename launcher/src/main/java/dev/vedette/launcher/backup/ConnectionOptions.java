@@ -1,25 +1,18 @@
 package dev.vedette.launcher.backup;
 
-import dev.vedette.wire.tls.Encryption;
-import dev.vedette.wire.tls.TlsException;
-import dev.vedette.wire.tls.TlsSettings;
-import java.io.IOException;
-import java.nio.file.Files;
+import static dev.vedette.launcher.backup.AccessOptions.require;
+import static dev.vedette.launcher.backup.AccessOptions.secret;
+
+import dev.vedette.launcher.backup.AccessOptions.Login;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that select a server and specify credentials. Names follow redis-cli where it has the option. */
 final class ConnectionOptions {
-
-    /** An ACL user, or null for the default user, with its password, or null for none. */
-    record Login(@Nullable String user, @Nullable String password) {
-        @Override
-        public String toString() {
-            return String.valueOf(user);
-        }
-    }
 
     @Option(
             names = {"-h", "--host"},
@@ -56,19 +49,6 @@ final class ConnectionOptions {
     @Nullable
     String masterName;
 
-    @Option(names = "--user", paramLabel = "USER", description = "ACL user. It needs SYNC or PSYNC, and REPLCONF.")
-    private @Nullable String user;
-
-    @Option(
-            names = {"-a", "--password", "--pass"},
-            paramLabel = "PASSWORD",
-            description = "Password. Other users can see arguments, so prefer --password-file or the environment"
-                    + " variable REDISCLI_AUTH.")
-    private @Nullable String password;
-
-    @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is the password.")
-    private @Nullable Path passwordFile;
-
     @Option(names = "--sentinel-user", paramLabel = "USER", description = "ACL user on the sentinels.")
     private @Nullable String sentinelUser;
 
@@ -78,26 +58,19 @@ final class ConnectionOptions {
     @Option(names = "--sentinel-password-file", paramLabel = "FILE", description = "File with that password.")
     private @Nullable Path sentinelPasswordFile;
 
-    @Option(names = "--tls", description = "Connect to the server and the sentinels over TLS.")
-    private boolean tls;
+    @Mixin
+    AccessOptions access = new AccessOptions();
 
-    @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates (PEM). Default: those of the JDK")
-    private @Nullable Path caFile;
-
-    @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate (PEM).")
-    private @Nullable Path certificate;
-
-    @Option(names = "--key", paramLabel = "FILE", description = "Private key of the client certificate (PEM).")
-    private @Nullable Path key;
-
-    @Option(names = "--key-password-file", paramLabel = "FILE", description = "File with the password of that key.")
-    private @Nullable Path keyPasswordFile;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "Give up when no data arrives for this long. Default: ${DEFAULT-VALUE}")
-    int timeoutSeconds = 60;
+    /** Returns the options for one server, given as HOST, HOST:PORT or [IPv6]:PORT. */
+    static ConnectionOptions of(String address, AccessOptions access) throws ToolException {
+        Matcher parts = Connector.HOST_AND_PORT.matcher(address);
+        require(parts.matches(), "invalid address '" + address + "': use HOST:PORT or [IPv6]:PORT");
+        ConnectionOptions options = new ConnectionOptions();
+        options.host = parts.group(1).replaceAll("[\\[\\]]", "");
+        options.port = parts.group(2) == null ? null : Integer.valueOf(parts.group(2));
+        options.access = access;
+        return options;
+    }
 
     /** Throws if the options contradict each other. */
     void validate() throws ToolException {
@@ -105,52 +78,11 @@ final class ConnectionOptions {
         require(targets <= 1, "use only one of --host/--port, --socket and --sentinel");
         require(sentinels.isEmpty() == (masterName == null), "--sentinel and --master-name must be used together");
         require(port == null || (port > 0 && port <= 65535), "--port must be between 1 and 65535");
-        require(timeoutSeconds > 0, "--timeout must be positive");
-        require(tls || (caFile == null && certificate == null), "--cacert and --cert need --tls");
-        require((certificate == null) == (key == null), "--cert and --key must be used together");
-        require(!tls || socket == null, "a Unix socket does not use TLS");
-    }
-
-    private static void require(boolean condition, String message) throws ToolException {
-        if (!condition) {
-            throw ToolException.usage(message);
-        }
-    }
-
-    Login serverLogin() throws ToolException {
-        String given = secret(password, passwordFile);
-        String inherited = System.getenv().getOrDefault("REDISCLI_AUTH", "");
-        return new Login(user, given != null || inherited.isEmpty() ? given : inherited);
+        access.validate();
+        require(!access.tls || socket == null, "a Unix socket does not use TLS");
     }
 
     Login sentinelLogin() throws ToolException {
         return new Login(sentinelUser, secret(sentinelPassword, sentinelPasswordFile));
-    }
-
-    private static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {
-        if (file == null) {
-            return argument;
-        }
-        require(argument == null, "specify a password or a password file, not both");
-        try {
-            return Files.readString(file).lines().findFirst().orElse("");
-        } catch (IOException failure) {
-            throw ToolException.failed("cannot read the password file " + file, failure);
-        }
-    }
-
-    /** Returns null without {@code --tls}. */
-    @Nullable
-    Encryption encryption() throws ToolException {
-        if (!tls) {
-            return null;
-        }
-        TlsSettings.Identity identity =
-                certificate == null ? null : new TlsSettings.Identity(certificate, key, secret(null, keyPasswordFile));
-        try {
-            return Encryption.ofClient(caFile, identity);
-        } catch (TlsException invalid) {
-            throw ToolException.failed("cannot set up TLS", invalid);
-        }
     }
 }

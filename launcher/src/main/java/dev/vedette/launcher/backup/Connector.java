@@ -1,6 +1,6 @@
 package dev.vedette.launcher.backup;
 
-import dev.vedette.launcher.backup.ConnectionOptions.Login;
+import dev.vedette.launcher.backup.AccessOptions.Login;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.node.NodeVertx;
@@ -33,7 +33,7 @@ final class Connector implements AutoCloseable {
 
     private static final int DEFAULT_PORT = 6379;
     private static final int DEFAULT_SENTINEL_PORT = 26379;
-    private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");
+    static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");
     private static final int CONNECT_MILLIS = 10_000;
     /** A sentinel replies at once, so an unresponsive one is skipped sooner than the timeout allows. */
     private static final int SENTINEL_SECONDS_MAX = 10;
@@ -49,14 +49,14 @@ final class Connector implements AutoCloseable {
         log.setLevel("warning");
         ProcessLog.install(log);
         this.options = options;
-        this.encryption = options.encryption();
+        this.encryption = options.access.encryption();
         this.vertx = Vertx.vertx(NodeVertx.options(1));
         this.context = vertx.getOrCreateContext();
         this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
     }
 
     ServerConnection open() throws ToolException {
-        Login login = options.serverLogin();
+        Login login = options.access.serverLogin();
         String masterName = options.masterName;
         if (masterName != null) {
             return openMaster(masterName, login);
@@ -65,13 +65,13 @@ final class Connector implements AutoCloseable {
         try {
             if (socket != null) {
                 SocketAddress address = SocketAddress.domainSocketAddress(socket.toString());
-                return open(socket.toString(), () -> client.connect(address), login, options.timeoutSeconds);
+                return open(socket.toString(), () -> client.connect(address), login, options.access.timeoutSeconds);
             }
             return open(
                     Objects.requireNonNullElse(options.host, "127.0.0.1"),
                     Objects.requireNonNullElse(options.port, DEFAULT_PORT),
                     login,
-                    options.timeoutSeconds);
+                    options.access.timeoutSeconds);
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect", failure);
         }
@@ -89,7 +89,7 @@ final class Connector implements AutoCloseable {
                     address.group(1).replaceAll("[\\[\\]]", ""),
                     address.group(2) == null ? DEFAULT_SENTINEL_PORT : Integer.parseInt(address.group(2)),
                     sentinelLogin,
-                    Math.min(options.timeoutSeconds, SENTINEL_SECONDS_MAX))) {
+                    Math.min(options.access.timeoutSeconds, SENTINEL_SECONDS_MAX))) {
                 return openReportedMaster(connection, name, login);
             } catch (IOException failure) {
                 failures.add(failure.getMessage());
@@ -111,7 +111,7 @@ final class Connector implements AutoCloseable {
                 String.valueOf(address.get(0).text()),
                 Integer.parseInt(String.valueOf(address.get(1).text())),
                 login,
-                options.timeoutSeconds);
+                options.access.timeoutSeconds);
         // A sentinel's view can be outdated. An ACL user without ROLE gets an error here, which is ignored.
         if (call(master, "ROLE") instanceof Reply.Array(List<Reply> role)
                 && !role.isEmpty()

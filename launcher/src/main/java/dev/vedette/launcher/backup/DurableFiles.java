@@ -63,6 +63,16 @@ final class DurableFiles {
         return path;
     }
 
+    /** Throws if the file exists, unless it is a regular file and {@code force} is set. */
+    static void requireReplaceable(Path file, boolean force) throws ToolException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw ToolException.refused(file + " is not a regular file");
+        }
+        if (Files.exists(file) && !force) {
+            throw ToolException.refused(file + " exists; use --force to replace it");
+        }
+    }
+
     static void write(FileChannel file, ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             file.write(bytes);

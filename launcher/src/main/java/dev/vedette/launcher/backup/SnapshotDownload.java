@@ -1,5 +1,6 @@
 package dev.vedette.launcher.backup;
 
+import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.replication.replica.TransferDecoder;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.buffer.Buffer;
@@ -45,13 +46,15 @@ final class SnapshotDownload implements TransferDecoder.Sink {
     /** Requests a full sync and returns the first bytes of the transfer. */
     private static Buffer request(ServerConnection server) throws ToolException {
         try {
-            // Both settings are optional. Without the first, the server saves to its own disk before it sends.
+            // All settings are optional. Without the first, the server saves to its own disk before it sends.
             if (server.call("REPLCONF", "capa", "eof") instanceof Reply.Error error
                     && error.value().startsWith("NOAUTH")) {
                 throw ToolException.failed(server.address()
                         + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
             }
             server.call("REPLCONF", "rdb-only", "1");
+            server.call("REPLCONF", "capa", ReplicaProfile.CAPABILITY);
+            server.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
             if (!(server.call("PSYNC", "?", "-1") instanceof Reply.Error error)) {
                 return server.read();
             }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The output streams and exit statuses that the three commands share. */
+/** The output streams and exit statuses that the commands share. */
 @Command(
         sortOptions = false,
         abbreviateSynopsis = true,
@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
             "0:Success",
-            "1:The data is damaged",
+            "1:The data is damaged, or a migration source has problems",
             "2:Invalid arguments",
             "3:A file, network or server error",
             "4:Refused as unsafe or impossible; nothing was changed"

@@ -1,9 +1,9 @@
 /**
- * The commands {@code vedette backup}, {@code vedette restore} and {@code vedette check}.
+ * The commands {@code vedette backup}, {@code vedette restore}, {@code vedette check} and {@code vedette convert}.
  *
  * <p>In: a running server's snapshot, RDB files, AOF files. Out: backup files, a restored data directory, a report, an
- * exit status. Everything runs on the main thread and blocks; only the socket of a backup and the temporary server that
- * replays an AOF use an event loop.
+ * exit status. Everything runs on the main thread and blocks; only the socket to a server and the temporary in-process
+ * server use an event loop.
  */
 @ApiStatus.Internal
 @NullMarked
