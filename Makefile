@@ -4,7 +4,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
 .PHONY: test-embedded-soak bench-embedded
-.PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
+.PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
 	bench-proportion bench-first-calls bench-console format
@@ -43,6 +43,10 @@ test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. 
 test: tools ## Install missing test tools, then run all checks and tests. IO_THREADS=4 forces I/O threads.
 	@$(MAKE) --no-print-directory lint
 	$(MVN) -T 2 verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
+
+test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
+	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' \
+		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SEED),-Dvedette.peers.seed=$(SEED))
 
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
 	@$(MAKE) test-one T=ThreeHostsIT ARGS=-Dvedette.hosts=yes

@@ -36,6 +36,7 @@ jobs:
         with:
           init-shell: none
       - run: make test
+      - run: make test-peers
       - name: Keep the reports of a failed run
         if: failure()
         uses: actions/upload-artifact@v4

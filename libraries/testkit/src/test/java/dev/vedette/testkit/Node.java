@@ -29,6 +29,7 @@ public final class Node implements AutoCloseable {
     private static final String QUICK_JIT = "-XX:TieredStopAtLevel=1";
 
     private final Maker maker;
+    private String program;
     private final Kind kind;
     private final Path home;
     private final int port;
@@ -38,6 +39,7 @@ public final class Node implements AutoCloseable {
     /** A node that is not configured and does not run yet. */
     public Node(Maker maker, Kind kind, Path home, int port) {
         this.maker = maker;
+        this.program = maker.program(kind);
         this.kind = kind;
         this.home = home;
         this.port = port;
@@ -45,7 +47,13 @@ public final class Node implements AutoCloseable {
 
     /** A server that runs and answers, in {@code home} on a port of its own. */
     public static Node server(Maker maker, Path home, String... config) throws IOException {
+        return server(maker, maker.program(Kind.SERVER), home, config);
+    }
+
+    /** Starts a server from a particular program, such as a {@link Peer}'s. */
+    static Node server(Maker maker, String program, Path home, String... config) throws IOException {
         Node node = new Node(maker, Kind.SERVER, home, Ports.reserve());
+        node.program = program;
         node.configure(List.of(config));
         node.start();
         node.awaitServing();
@@ -74,7 +82,7 @@ public final class Node implements AutoCloseable {
         if (process != null && process.isAlive()) {
             throw new IllegalStateException(this + " runs already");
         }
-        process = Program.of(maker.program(kind), "node.conf", List.of(arguments))
+        process = Program.of(program, "node.conf", List.of(arguments))
                 .in(home)
                 .javaOptions(QUICK_JIT)
                 .env(environment)

@@ -23,9 +23,18 @@ public final class Servers implements AutoCloseable {
 
     /** One more that runs and answers; these lines come on top of what all have. */
     public Node start(Maker maker, String... config) throws IOException {
+        return start(maker, maker.program(Node.Kind.SERVER), config);
+    }
+
+    /** Starts a particular version of Redis or Valkey. */
+    public Node start(Peer peer, String... config) throws IOException {
+        return start(Maker.REDIS, peer.program(), config);
+    }
+
+    private Node start(Maker maker, String program, String[] config) throws IOException {
         List<String> lines = new ArrayList<>(CONFIG);
         lines.addAll(List.of(config));
-        Node node = Node.server(maker, folder.resolve("node" + nodes.size()), lines.toArray(String[]::new));
+        Node node = Node.server(maker, program, folder.resolve("node" + nodes.size()), lines.toArray(String[]::new));
         nodes.add(node);
         return node;
     }
