@@ -106,7 +106,8 @@ class DirectionsTest {
                             "java.util.function",
                             "java.util.stream",
                             "java.time..",
-                            "org.jspecify.annotations"))
+                            "org.jspecify.annotations",
+                            "org.jetbrains.annotations"))
                     .or(assignableTo(java.util.Random.class))
                     .or(assignableTo(Thread.class))
                     .or(assignableTo(java.util.UUID.class))
