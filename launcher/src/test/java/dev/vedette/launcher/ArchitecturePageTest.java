@@ -1,0 +1,125 @@
+package dev.vedette.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import javax.xml.xpath.XPathNodes;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Document;
+
+/** Keeps the diagrams of the architecture page equal to the poms and the sources. */
+class ArchitecturePageTest {
+
+    private static final Path ROOT = Checkout.file("");
+    private static final Path PAGE = ROOT.resolve("docs/internals/architecture.md");
+
+    /** Modules that are not part of the product. The page lists them in its table only. */
+    private static final Set<String> TOOLS = Set.of("libraries/testkit", "system-tests", "bench");
+
+    @Test
+    void theTableListsEveryModule() throws Exception {
+        assertEquals(new TreeSet<>(modules()), new TreeSet<>(matches("(?m)^\\| `([^`]+)` \\|", section("Modules"))));
+    }
+
+    @Test
+    void theModuleDiagramShowsTheDependenciesOfThePoms() throws Exception {
+        Map<String, List<String>> uses = dependencies();
+        Set<String> expected = new TreeSet<>();
+        uses.forEach((module, used) -> used.stream()
+                .filter(target -> used.stream().noneMatch(other -> reaches(uses, other, target)))
+                .forEach(target -> expected.add(module + " --> " + target)));
+        Set<String> drawn = new TreeSet<>();
+        for (String line : matches("(?m)^ *(\\S+ --> .*)$", section("Modules"))) {
+            String[] ends = line.split(" --> ");
+            Stream.of(ends[1].split(" & ")).forEach(target -> drawn.add(ends[0] + " --> " + target));
+        }
+        assertEquals(String.join("\n", expected), String.join("\n", drawn));
+    }
+
+    @Test
+    void theWriteDiagramNamesExistingClasses() throws Exception {
+        Set<String> files = new TreeSet<>();
+        for (String module : List.of("store-verticle", "replication-verticle")) {
+            try (Stream<Path> sources = Files.walk(ROOT.resolve(module + "/src/main/java"))) {
+                files.addAll(
+                        sources.map(path -> String.valueOf(path.getFileName())).collect(Collectors.toSet()));
+            }
+        }
+        List<String> named = matches(
+                "(?m)(?:^ +|[>|&] )([A-Z]\\w+)", section("The path of a write").split("```")[1]);
+        assertTrue(named.contains("Dispatcher"), named.toString());
+        named.forEach(name -> assertTrue(files.contains(name + ".java"), name + " does not exist"));
+    }
+
+    private static boolean reaches(Map<String, List<String>> uses, String from, String to) {
+        return uses.getOrDefault(from, List.of()).stream().anyMatch(next -> next.equals(to) || reaches(uses, next, to));
+    }
+
+    /** Returns the direct dependencies between the product's modules, by the last part of their directory names. */
+    private static Map<String, List<String>> dependencies() throws Exception {
+        Map<String, String> names = new HashMap<>();
+        Map<String, List<String>> uses = new HashMap<>();
+        for (String module : modules()) {
+            if (!TOOLS.contains(module)) {
+                Document pom = pom(ROOT.resolve(module));
+                String name = module.substring(module.lastIndexOf('/') + 1);
+                names.put(texts(pom, "/project/artifactId").getFirst(), name);
+                uses.put(
+                        name,
+                        texts(
+                                pom,
+                                "/project/dependencies/dependency[groupId='dev.vedette' and not(scope='test')]/artifactId"));
+            }
+        }
+        uses.values().forEach(artifacts -> artifacts.replaceAll(artifact -> names.getOrDefault(artifact, artifact)));
+        return uses;
+    }
+
+    private static List<String> modules() throws Exception {
+        return texts(pom(ROOT), "//modules/module");
+    }
+
+    private static Document pom(Path directory) throws Exception {
+        return DocumentBuilderFactory.newDefaultInstance()
+                .newDocumentBuilder()
+                .parse(directory.resolve("pom.xml").toFile());
+    }
+
+    private static List<String> texts(Document pom, String path) throws XPathExpressionException {
+        List<String> texts = new ArrayList<>();
+        XPathFactory.newDefaultInstance()
+                .newXPath()
+                .evaluateExpression(path, pom, XPathNodes.class)
+                .forEach(node -> texts.add(node.getTextContent()));
+        return texts;
+    }
+
+    private static String section(String heading) throws IOException {
+        return matches("(?s)\n## " + heading + "\n(.*?)\n## ", Files.readString(PAGE))
+                .getFirst();
+    }
+
+    private static List<String> matches(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}
