@@ -7,6 +7,7 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each command family builds its declarations with {@link #command} when its class is loaded. A {@link CommandTable}
  * copies them so that each node has its own statistics.
  */
+@ApiStatus.Internal
 public final class Command extends CommandSpec<Command> {
 
     /** Executes a command: reads the {@link Call}'s arguments, updates the database and writes exactly one reply. */

@@ -11,12 +11,14 @@ import dev.vedette.store.memory.Eviction;
 import dev.vedette.store.memory.MemoryHeadroom;
 import dev.vedette.store.session.Session;
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether the server's state allows a command to run: memory limits, persistence errors, too few replicas,
  * replica mode, loading and busy scripts. The checks run in Redis's order, because a client sees only the first error.
  */
+@ApiStatus.Internal
 public final class CommandChecks {
 
     private final Instance instance;

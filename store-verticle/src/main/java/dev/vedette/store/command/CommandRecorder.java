@@ -17,11 +17,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Records executed commands in the statistics, the command logs, HOTKEYS and the latency monitor, and sends all non-admin commands
  * to MONITOR clients.
  */
+@ApiStatus.Internal
 public final class CommandRecorder {
 
     private final Instance instance;

@@ -16,6 +16,7 @@ import dev.vedette.store.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An exception from a handler is a bug. It is logged with the command and client, and only that client is
  * disconnected.
  */
+@ApiStatus.Internal
 public final class CommandRunner {
 
     /** A command that takes longer than this may have allocated a lot, so it triggers a memory check. */

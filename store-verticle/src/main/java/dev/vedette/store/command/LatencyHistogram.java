@@ -1,6 +1,7 @@
 package dev.vedette.store.command;
 
 import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A log-linear histogram of one command's latencies. It uses the same buckets as Redis, so it reports the same
@@ -14,6 +15,7 @@ import java.util.Arrays;
  *
  * <p>Recording takes a few instructions, and allocates only when a new maximum needs more buckets.
  */
+@ApiStatus.Internal
 public final class LatencyHistogram {
 
     private static final int HALF_BITS = 7;

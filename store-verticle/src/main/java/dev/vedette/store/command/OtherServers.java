@@ -3,9 +3,11 @@ package dev.vedette.store.command;
 import dev.vedette.wire.resp.Reply;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Sends commands to other servers, for MIGRATE and for recovering the AOF tail from replicas. */
 @FunctionalInterface
+@ApiStatus.Internal
 public interface OtherServers {
 
     /** An implementation that always fails to connect, for tests without a network. */

@@ -2,9 +2,11 @@ package dev.vedette.store.command;
 
 import dev.vedette.store.session.EndlessWait;
 import dev.vedette.store.session.Session;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The deferred reply of a command that completes asynchronously after its handler returns. Thread: the event loop. */
+@ApiStatus.Internal
 public final class PendingReply {
 
     private final Session session;

@@ -3,12 +3,14 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.change.ChangeStream;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a call's effect to the change stream. By default, a command that reports a change is written verbatim. A
  * command whose effect depends on time or randomness must substitute a deterministic one.
  */
+@ApiStatus.Internal
 public final class Propagation {
 
     private enum Mode {

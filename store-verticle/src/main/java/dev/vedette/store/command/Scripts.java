@@ -1,6 +1,9 @@
 package dev.vedette.store.command;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** The scripting engine's state, as far as command dispatch depends on it. */
+@ApiStatus.Internal
 public interface Scripts {
 
     /** Returns whether a script has exceeded busy-reply-threshold, so that other clients' commands get a BUSY error. */

@@ -1,6 +1,7 @@
 package dev.vedette.store.config;
 
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A configuration line that another component interprets ({@code user}, {@code rename-command}, {@code loadmodule} or
@@ -11,6 +12,7 @@ import java.util.List;
  * @param words the line's tokens, the first in lower case
  * @param included whether the line comes from an included file
  */
+@ApiStatus.Internal
 public record ConfigLine(int number, String text, List<String> words, boolean included) {
 
     public ConfigLine {

@@ -1,8 +1,10 @@
 package dev.vedette.store.config;
 
 import dev.vedette.wire.resp.RedisVersion;
+import org.jetbrains.annotations.ApiStatus;
 
 /** An unusable configuration. The process reports the error and exits with status 1. */
+@ApiStatus.Internal
 public final class FatalConfigException extends Exception {
 
     private static final long serialVersionUID = 1L;

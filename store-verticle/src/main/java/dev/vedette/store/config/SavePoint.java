@@ -1,5 +1,7 @@
 package dev.vedette.store.config;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * One {@code save} rule: save the dataset once {@code seconds} have passed since the last save and there have been at
  * least {@code changes} changes.
@@ -7,4 +9,5 @@ package dev.vedette.store.config;
  * @param seconds at least 1
  * @param changes at least 0
  */
+@ApiStatus.Internal
 public record SavePoint(long seconds, int changes) {}

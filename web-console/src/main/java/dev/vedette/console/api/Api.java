@@ -8,8 +8,10 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Mounts JSON routes, each with a minimum role. */
+@ApiStatus.Internal
 public final class Api {
 
     private static final int BODY_BYTES_MAX = 256 << 10;

@@ -6,8 +6,10 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The request that an {@link Api.Endpoint} receives. */
+@ApiStatus.Internal
 public final class ApiRequest {
 
     private final RoutingContext context;

@@ -2,9 +2,11 @@ package dev.vedette.console.api;
 
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Records the actions of the console's users. */
 @FunctionalInterface
+@ApiStatus.Internal
 public interface AuditLog {
 
     /**

@@ -1,9 +1,11 @@
 package dev.vedette.console.api;
 
 import io.vertx.ext.web.RoutingContext;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The user who sent a request, and that user's current role. */
+@ApiStatus.Internal
 public record Caller(UserId user, Role role) {
 
     private static final String KEY = Caller.class.getName();

@@ -1,6 +1,9 @@
 package dev.vedette.console.api;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** An expected failure of a request. Its message is shown to the user. */
+@ApiStatus.Internal
 public final class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1;

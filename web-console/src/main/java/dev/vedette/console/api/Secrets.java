@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Redacts passwords in the commands and settings that the console displays or records. */
+@ApiStatus.Internal
 public final class Secrets {
 
     private static final String HIDDEN = "(redacted)";

@@ -1,5 +1,7 @@
 package dev.vedette.console.api;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * Identifies a user: a local user by name, a single sign-on user by issuer and subject.
  *
@@ -7,6 +9,7 @@ package dev.vedette.console.api;
  * @param issuer the OpenID provider's {@code iss}; empty for a local user
  * @param subject the user's {@code sub} at that provider; empty for a local user
  */
+@ApiStatus.Internal
 public record UserId(String name, String issuer, String subject) {
 
     public static UserId local(String name) {

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Serializes one type of clustered record as JSON. For compatibility between versions, unknown fields are ignored and
@@ -14,6 +15,7 @@ import java.util.function.Function;
  *
  * @param <T> the record type
  */
+@ApiStatus.Internal
 public final class JsonCodec<T> implements MessageCodec<T, T> {
 
     private final String name;

@@ -1,0 +1,13 @@
+package dev.vedette.launcher;
+
+import dev.vedette.testkit.DeclaredApi;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class JavaApiTest {
+
+    @Test
+    void theDeclaredApiIsKept() throws IOException {
+        DeclaredApi.of("dev.vedette", "released.txt", "added.txt").assertKept();
+    }
+}
