@@ -1,6 +1,7 @@
 package dev.vedette.sentinel;
 
 import com.hazelcast.core.HazelcastInstance;
+import dev.vedette.config.AdjustableLog;
 import dev.vedette.sentinel.act.EffectQueue;
 import dev.vedette.sentinel.act.Reports;
 import dev.vedette.sentinel.act.Scripts;
@@ -41,6 +42,9 @@ final class RunningSentinel {
         this.options = options;
         this.log = log;
         runtime = known;
+        if (log instanceof AdjustableLog adjustable) {
+            known.onLogLevel(adjustable::setLevel);
+        }
         decider = new Decider(known, log);
         hosts = new HostResolver(vertx, () -> known.settings().resolveHostnames(), log);
         links = new Links(

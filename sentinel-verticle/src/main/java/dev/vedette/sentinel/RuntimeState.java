@@ -7,6 +7,7 @@ import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.function.Consumer;
 
 /**
  * Holds a running sentinel's current state, rules and settings. After startup, only {@link Decider} changes the state.
@@ -17,7 +18,8 @@ final class RuntimeState {
     private static final long NANOS_PER_MS = 1_000_000;
 
     private final long originNanos = System.nanoTime();
-    private final SentinelConfig config;
+    private Consumer<String> logLevelListener = level -> {};
+    private SentinelConfig config;
     private SentinelSettings settings;
     private Rules rules;
     private State state;
@@ -44,7 +46,7 @@ final class RuntimeState {
                 settings.announceHostnames());
     }
 
-    /** Returns the startup configuration. */
+    /** Returns the configuration. Only its loglevel changes after startup. */
     SentinelConfig config() {
         return config;
     }
@@ -69,6 +71,15 @@ final class RuntimeState {
     void use(SentinelSettings newSettings) {
         settings = newSettings;
         rules = announcing(rules, newSettings, config.announcedPort());
+    }
+
+    void onLogLevel(Consumer<String> listener) {
+        logLevelListener = listener;
+    }
+
+    void setLogLevel(String level) {
+        config = config.with("loglevel", level);
+        logLevelListener.accept(level);
     }
 
     void use(Rules newRules) {

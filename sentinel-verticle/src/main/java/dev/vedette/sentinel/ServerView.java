@@ -63,6 +63,11 @@ record ServerView(
     }
 
     @Override
+    public void setLogLevel(String level) {
+        runtime.setLogLevel(level);
+    }
+
+    @Override
     public void submit(Function<Moment, Event> event) {
         decider.submit(event);
     }

@@ -7,6 +7,7 @@ import dev.vedette.syntax.BytePath;
 import dev.vedette.wire.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +52,15 @@ public record SentinelConfig(
     public SentinelConfig with(SentinelSettings newSettings, List<List<String>> newUsers) {
         return new SentinelConfig(
                 directives, included, directory, newUsers, includedUsers, renamedCommands, newSettings);
+    }
+
+    /** Returns a copy in which the main file sets an ordinary directive to a valid value. */
+    public SentinelConfig with(String directive, String value) {
+        Map<String, List<String>> changed = new LinkedHashMap<>(directives);
+        changed.put(directive, List.of(value));
+        Set<String> stillIncluded = new HashSet<>(included);
+        stillIncluded.remove(directive);
+        return new SentinelConfig(changed, stillIncluded, directory, users, includedUsers, renamedCommands, settings);
     }
 
     /** Returns the plain TCP port; 0 disables it. */
@@ -130,7 +140,7 @@ public record SentinelConfig(
         return text("logfile").orElse("");
     }
 
-    /** Returns {@code debug}, {@code verbose}, {@code notice} or {@code warning}. */
+    /** Returns {@code debug}, {@code verbose}, {@code notice}, {@code warning} or {@code nothing}. */
     public String logLevel() {
         return text("loglevel").orElse("notice").toLowerCase(Locale.ROOT);
     }

@@ -108,11 +108,14 @@ final class Commands {
                     event.requestId(),
                     new Outcome.Failed("ERR This Sentinel cannot save its configuration file (" + t.state.unsaved()
                             + ") and therefore cannot start a failover"));
+        } else if (event.coordinated() && !FailoverSteps.isAvailable(master)) {
+            t.reply(event.requestId(), new Outcome.Failed("NOGOODPRIMARY A coordinated failover needs a reachable master"));
         } else if (Selection.best(t, master.with(master.failover().ordered())) == null) {
             t.reply(event.requestId(), new Outcome.Failed("NOGOODSLAVE No suitable replica to promote"));
         } else {
             t.log("Executing user requested FAILOVER of '" + master.name() + "'");
-            t.put(Election.start(t, master, true));
+            Master started = Election.start(t, master, true);
+            t.put(started.with(started.failover().coordinated(event.coordinated())));
             t.reply(event.requestId(), OK);
         }
     }

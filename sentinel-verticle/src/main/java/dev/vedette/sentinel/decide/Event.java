@@ -162,8 +162,13 @@ public sealed interface Event {
         }
     }
 
-    /** A SENTINEL FAILOVER command. */
-    record FailoverRequested(Moment at, long requestId, String name) implements Event {}
+    /** A SENTINEL FAILOVER command. See {@link Failover#coordinated}. */
+    record FailoverRequested(Moment at, long requestId, String name, boolean coordinated) implements Event {
+
+        public FailoverRequested(Moment at, long requestId, String name) {
+            this(at, requestId, name, false);
+        }
+    }
 
     /** A SENTINEL SIMULATE-FAILURE command. The set replaces any failures requested earlier. */
     record SimulateFailure(Moment at, long requestId, Set<State.SimulatedFailure> failures) implements Event {

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param startedMs when the latest attempt started, or NEVER
  * @param stateSinceMs when {@link #state} was entered
  * @param forced true if SENTINEL FAILOVER requested the failover
+ * @param coordinated true if a forced failover has the COORDINATED option: it needs a majority, and only the master's
+ *     FAILOVER command may promote the replica
  * @param promoted the selected replica; set from {@link State#SEND_SLAVEOF_NOONE} onwards
  * @param notBeforeMs the earliest time at which this sentinel may start a failover
  * @param attempts the number of consecutive lost elections; it widens the random retry delay
@@ -28,6 +30,7 @@ public record Failover(
         long startedMs,
         long stateSinceMs,
         boolean forced,
+        boolean coordinated,
         @Nullable Address promoted,
         long notBeforeMs,
         int attempts,
@@ -38,7 +41,7 @@ public record Failover(
 
     /** No failover is in progress, and one may start immediately. */
     public static final Failover NONE =
-            new Failover(State.NONE, 0, NEVER, NEVER, false, null, NEVER, 0, NEVER, HandOver.NOT_ASKED, false, null);
+            new Failover(State.NONE, 0, NEVER, NEVER, false, false, null, NEVER, 0, NEVER, HandOver.NOT_ASKED, false, null);
 
     /** The status of the FAILOVER command, which a planned failover sends to a live master to avoid losing writes. */
     public enum HandOver {
@@ -88,9 +91,7 @@ public record Failover(
                 State.WAIT_START,
                 epoch,
                 nowMs,
-                nowMs,
-                forced,
-                null,
+                nowMs, forced, false, null,
                 NEVER,
                 attempts,
                 NEVER,
@@ -116,6 +117,10 @@ public record Failover(
 
     Failover handingOver(HandOver how) {
         return with(d -> d.handOver = how);
+    }
+
+    Failover coordinated(boolean required) {
+        return with(d -> d.coordinated = required);
     }
 
     Failover logged() {
@@ -145,10 +150,7 @@ public record Failover(
                 State.NONE,
                 epoch,
                 startedMs,
-                nowMs,
-                false,
-                null,
-                nextMs,
+                nowMs, false, false, null, nextMs,
                 lost,
                 NEVER,
                 HandOver.NOT_ASKED,
@@ -169,7 +171,7 @@ public record Failover(
         long startedMs;
         long stateSinceMs;
         boolean forced;
-
+        boolean coordinated;
         @Nullable
         Address promoted;
 
@@ -188,6 +190,7 @@ public record Failover(
             startedMs = from.startedMs;
             stateSinceMs = from.stateSinceMs;
             forced = from.forced;
+            coordinated = from.coordinated;
             promoted = from.promoted;
             notBeforeMs = from.notBeforeMs;
             attempts = from.attempts;
@@ -202,9 +205,7 @@ public record Failover(
                     state,
                     epoch,
                     startedMs,
-                    stateSinceMs,
-                    forced,
-                    promoted,
+                    stateSinceMs, forced, coordinated, promoted,
                     notBeforeMs,
                     attempts,
                     orderedMs,

@@ -50,8 +50,7 @@ final class FailoverSteps {
         Failover failover = master.failover();
         boolean late = t.at.since(failover.startedMs()) > Election.electionMs(t, master);
         Election.Tally tally = Election.tally(t, master);
-        boolean forcedWithoutMajority = failover.forced()
-                && (tally == Election.Tally.LOST || t.at.since(failover.startedMs()) > FORCED_GRACE_MS);
+        boolean forcedWithoutMajority = failover.forced() && !failover.coordinated() && (tally == Election.Tally.LOST || t.at.since(failover.startedMs()) > FORCED_GRACE_MS);
         if (tally != Election.Tally.WON && !forcedWithoutMajority) {
             if (masterIsBack(master)) {
                 return masterIsBack(t, master);
@@ -113,6 +112,10 @@ final class FailoverSteps {
         if (!chosen.node().link().connected()) {
             return master;
         }
+        if (master.failover().coordinated() && !canHandOver(master)) {
+            t.warn("-failover-abort-no-handover", master);
+            return abort(t, master, 0, 0);
+        }
         Master ordered = canHandOver(master) ? askToHandOver(t, master, chosen) : order(t, master, chosen);
         t.note("+failover-state-wait-promotion", ordered, chosen);
         return ordered.with(ordered.failover().to(State.WAIT_PROMOTION, t.now()));
@@ -122,9 +125,12 @@ final class FailoverSteps {
     private static boolean canHandOver(Master master) {
         return master.failover().forced()
                 && master.failover().handOver() == Failover.HandOver.NOT_ASKED
-                && master.node().link().connected()
-                && !master.node().health().down()
-                && master.node().role() == Info.Role.MASTER;
+                && isAvailable(master);
+    }
+
+    /** Returns true if the master is connected, is up and still reports role:master. */
+    static boolean isAvailable(Master master) {
+        return master.node().link().connected() && !master.node().health().down() && master.node().role() == Info.Role.MASTER;
     }
 
     private static Master askToHandOver(StepContext t, Master master, Replica chosen) {
@@ -136,7 +142,7 @@ final class FailoverSteps {
                 .with(master.failover().handingOver(Failover.HandOver.ASKED).ordered(t.now()));
     }
 
-    /** Falls back to SLAVEOF NO ONE after the master refused FAILOVER. */
+    /** Falls back to SLAVEOF NO ONE after the master refused FAILOVER. A coordinated failover then aborts instead. */
     static void handOverRefused(StepContext t, Event.HandOverRefused event) {
         Master master = t.master(event.link().master());
         if (master == null
@@ -145,7 +151,7 @@ final class FailoverSteps {
                 || master.failover().state() != State.WAIT_PROMOTION) {
             return;
         }
-        t.log("The master refused FAILOVER, falling back to SLAVEOF NO ONE: " + event.reason());
+        t.log("The master refused FAILOVER" + (master.failover().coordinated() ? ": " : ", falling back to SLAVEOF NO ONE: ") + event.reason());
         t.put(master.with(
                 master.failover().handingOver(Failover.HandOver.REFUSED).to(State.SEND_SLAVEOF_NOONE, t.now())));
     }

@@ -42,7 +42,7 @@
  *       <td>+new-epoch +try-failover +vote-for-leader</td></tr>
  *   <tr><td>NONE</td><td>ODOWN, and no replica is worth promoting</td><td>NONE</td>
  *       <td>-failover-abort-no-good-slave, once</td></tr>
- *   <tr><td>WAIT_START</td><td>max(quorum, majority) votes, or forced and 1 s has passed</td><td>SELECT_SLAVE</td>
+ *   <tr><td>WAIT_START</td><td>max(quorum, majority) votes, or forced without COORDINATED and 1 s has passed</td><td>SELECT_SLAVE</td>
  *       <td>+elected-leader +failover-state-select-slave</td></tr>
  *   <tr><td>WAIT_START</td><td>election lost or timed out, or voted for another candidate</td><td>NONE</td>
  *       <td>-failover-abort-not-elected</td></tr>
@@ -54,6 +54,8 @@
  *       <td>SEND_SLAVEOF_NOONE</td><td>+selected-slave +failover-state-send-slaveof-noone</td></tr>
  *   <tr><td>SELECT_SLAVE</td><td>no suitable replica, or the mandate expired</td><td>NONE</td>
  *       <td>-failover-abort-no-good-slave</td></tr>
+ *   <tr><td>SEND_SLAVEOF_NOONE</td><td>COORDINATED, and the master is down or refused FAILOVER</td><td>NONE</td>
+ *       <td>-failover-abort-no-handover</td></tr>
  *   <tr><td>SEND_SLAVEOF_NOONE</td><td>the replica is connected</td><td>WAIT_PROMOTION</td>
  *       <td>+failover-state-wait-promotion</td></tr>
  *   <tr><td>SEND_SLAVEOF_NOONE, WAIT_PROMOTION</td><td>the replica is down, or mandate or failover-timeout expired</td>

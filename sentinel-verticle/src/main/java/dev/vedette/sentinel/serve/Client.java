@@ -8,9 +8,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ final class Client implements AclClient {
 
     private final Set<String> channels = new LinkedHashSet<>();
     private final Set<String> patterns = new LinkedHashSet<>();
+    private final Map<String, String> library = new HashMap<>();
     private String name = "";
     private User user;
     private boolean authenticated;
@@ -94,6 +97,11 @@ final class Client implements AclClient {
 
     String name() {
         return name;
+    }
+
+    /** Returns the modifiable attributes of CLIENT SETINFO. */
+    Map<String, String> library() {
+        return library;
     }
 
     void rename(String newName) {
@@ -260,7 +268,7 @@ final class Client implements AclClient {
                 + (subscriptions() > 0 ? "P" : "N") + " db=0 sub=" + channels.size() + " psub=" + patterns.size()
                 + " ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl="
                 + outgoing.length() + " oll=0 omem=0 tot-mem=0 events=r cmd=" + lastCommand + " user=" + user.name()
-                + " redir=-1 resp=" + resp;
+                + " redir=-1 resp=" + resp + " lib-name=" + library.getOrDefault("lib-name", "") + " lib-ver=" + library.getOrDefault("lib-ver", "");
     }
 
     static String text(@Nullable SocketAddress address) {

@@ -97,7 +97,7 @@ final class ConnectionFamily {
                             "    Describe connections.",
                             "REPLY (ON|OFF|SKIP)",
                             "    Enable or disable replies on this connection.",
-                            "SETNAME <name>",
+                            "SETINFO (LIB-NAME|LIB-VER) <text>", "    Record the name or version of this client's library.", "SETNAME <name>",
                             "    Name this connection.")
                     .group("connection")
                     .acl(AclCategory.CONNECTION),
@@ -117,7 +117,8 @@ final class ConnectionFamily {
                     .runs(call -> call.answer(notHere("CLIENT PAUSE"))),
             about("reply", "Enables or disables replies on this connection.", "3.2.0", 3, ALWAYS)
                     .runs(ConnectionFamily::reply),
-            about("setname", "Names this connection.", "2.6.9", 3, ALWAYS).runs(ConnectionFamily::setName),
+            about("setinfo", "Records the name or version of the client's library.", "7.2.0", 4, ALWAYS).runs(ConnectionFamily::setInfo),
+ about("setname", "Names this connection.", "2.6.9", 3, ALWAYS).runs(ConnectionFamily::setName),
             about("tracking", "Enables or disables invalidation messages for client-side caching.", "6.0.0", -3, ALWAYS)
                     .runs(call -> call.answer(notHere("CLIENT TRACKING"))),
             about("trackinginfo", "Returns this connection's tracking settings.", "6.2.0", 2, ALWAYS)
@@ -199,6 +200,18 @@ final class ConnectionFamily {
         call.answer(valid ? ReplyValues.OK : new Reply.Error(Errors.CLIENT_NAME));
     }
 
+    private static void setInfo(Call call) {
+        String attribute = ByteText.lower(call.word(2));
+        if (!isOneOf(attribute, "lib-name", "lib-ver")) {
+            call.answer(ReplyValues.error("Unrecognized option '" + call.word(2) + "'"));
+        } else if (!ByteText.isPrintable(call.word(3))) {
+            call.answer(ReplyValues.error(attribute + " cannot contain spaces, newlines or special characters."));
+        } else {
+            call.client().library().put(attribute, call.word(3));
+            call.answer(ReplyValues.OK);
+        }
+    }
+
     private static void reply(Call call) {
         switch (call.word(2).toLowerCase(Locale.ROOT)) {
             case "on" -> {
@@ -250,7 +263,8 @@ final class ConnectionFamily {
 
     private static @Nullable String typeOf(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
-            case "normal", "pubsub", "master" -> word.toLowerCase(Locale.ROOT);
+            case "normal", "pubsub" -> word.toLowerCase(Locale.ROOT);
+ case "master", "primary" -> "master";
             case "slave", "replica" -> "replica";
             default -> null;
         };

@@ -27,7 +27,7 @@ public interface SentinelAccess {
     /** Returns the monotonic time in milliseconds that the timestamps in {@link #state()} use. */
     long nowMs();
 
-    /** Returns the startup configuration. */
+    /** Returns the configuration. Only its loglevel changes after startup. */
     SentinelConfig config();
 
     /** Returns the current sentinel-wide settings. Their list of masters is from startup and is not updated. */
@@ -38,6 +38,9 @@ public interface SentinelAccess {
 
     /** Replaces the sentinel-wide settings (SENTINEL CONFIG SET). The next config rewrite saves them. */
     void use(SentinelSettings settings);
+
+    /** Changes loglevel (SENTINEL CONFIG SET). The next config rewrite saves it. */
+    void setLogLevel(String level);
 
     /** Submits an event that needs no reply. */
     void submit(Function<Moment, Event> event);

@@ -1,13 +1,19 @@
 package dev.vedette.sentinel.serve;
 
 import dev.vedette.commands.ReplyValues;
+import dev.vedette.config.Directives;
+import dev.vedette.config.ParsedValue;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Rules;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
-import java.util.Locale;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Implements SENTINEL CONFIG and SENTINEL DEBUG, which manage the sentinel-wide options. */
@@ -20,67 +26,89 @@ final class SentinelConfigCommands {
     }
 
     void config(Call call) {
-        if (call.word(2).equalsIgnoreCase("set") && call.size() == 5) {
-            configSet(call, call.word(3), call.word(4));
-        } else if (call.word(2).equalsIgnoreCase("get") && call.size() == 4) {
-            configGet(call, call.word(3).toLowerCase(Locale.ROOT));
+        if (call.word(2).equalsIgnoreCase("set") && call.size() >= 5) {
+            configSet(call);
+        } else if (call.word(2).equalsIgnoreCase("get") && call.size() >= 4) {
+            configGet(call, call.words().subList(3, call.size()));
         } else {
-            call.answer(ReplyValues.error("Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported."));
+            call.answer(ReplyValues.error("Only SENTINEL CONFIG GET <param> [<param> <param> ...] / SET <param> <value>"
+                    + " [<param> <value> ...] are supported."));
         }
     }
 
-    private void configGet(Call call, String pattern) {
+    private Map<String, String> options() {
         SentinelSettings settings = access.settings();
+        Map<String, String> options = new LinkedHashMap<>();
+        options.put("resolve-hostnames", settings.resolveHostnames() ? "yes" : "no");
+        options.put("announce-hostnames", settings.announceHostnames() ? "yes" : "no");
+        options.put("announce-ip", settings.announceIp());
+        options.put("announce-port", String.valueOf(settings.announcePort()));
+        options.put("sentinel-user", Objects.requireNonNullElse(settings.sentinelUser(), ""));
+        options.put("sentinel-pass", Objects.requireNonNullElse(settings.sentinelPass(), ""));
+        options.put("loglevel", access.config().logLevel());
+        return options;
+    }
+
+    private void configGet(Call call, List<String> patterns) {
         ReplyValues.Fields fields = new ReplyValues.Fields();
-        BiConsumer<String, @Nullable String> offer = (name, value) -> {
-            if (Glob.matches(pattern, name, false)) {
-                fields.put(name, value == null ? "" : value);
+        options().forEach((name, value) -> {
+            if (patterns.stream().anyMatch(pattern -> Glob.matches(pattern, name, true))) {
+                fields.put(name, value);
             }
-        };
-        offer.accept("resolve-hostnames", settings.resolveHostnames() ? "yes" : "no");
-        offer.accept("announce-hostnames", settings.announceHostnames() ? "yes" : "no");
-        offer.accept("announce-ip", settings.announceIp());
-        offer.accept("announce-port", String.valueOf(settings.announcePort()));
-        offer.accept("sentinel-user", settings.sentinelUser());
-        offer.accept("sentinel-pass", settings.sentinelPass());
+        });
         call.answer(fields.build());
     }
 
-    private void configSet(Call call, String option, String value) {
-        Optional<SentinelSettings> changed;
-        boolean credentials = false;
+    /** Applies all pairs or none. */
+    private void configSet(Call call) {
         SentinelSettings settings = access.settings();
-        Optional<Boolean> flag = Arguments.yesOrNo(value);
-        switch (option.toLowerCase(Locale.ROOT)) {
-            case "resolve-hostnames" -> changed = flag.map(settings::resolvingHostnames);
-            case "announce-hostnames" -> changed = flag.map(settings::announcingHostnames);
-            case "announce-ip" -> changed = Optional.of(settings.announcingIp(value));
-            case "announce-port" ->
-                changed = Arguments.integer(value)
-                        .filter(port -> port >= 0 && port <= 65535)
-                        .map(port -> settings.announcingPort(port.intValue()));
-            case "sentinel-user" -> {
-                changed = Optional.of(settings.loggingInAs(value.isEmpty() ? null : value, settings.sentinelPass()));
-                credentials = true;
-            }
-            case "sentinel-pass" -> {
-                changed = Optional.of(settings.loggingInAs(settings.sentinelUser(), value.isEmpty() ? null : value));
-                credentials = true;
-            }
-            default -> {
-                call.answer(ReplyValues.error("Invalid argument '" + option + "' to SENTINEL CONFIG SET"));
+        Map<String, String> given = new HashMap<>();
+        for (int i = 3; i < call.size(); i += 2) {
+            String option = ByteText.lower(call.word(i));
+            if (!options().containsKey(option)) {
+                call.answer(ReplyValues.error("Invalid argument '" + call.word(i) + "' to SENTINEL CONFIG SET"));
                 return;
             }
+            if (i + 1 == call.size()) {
+                call.answer(ReplyValues.error("Missing argument '" + call.word(i) + "' value"));
+                return;
+            }
+            String value = call.word(i + 1);
+            if (given.put(option, value) != null) {
+                call.answer(ReplyValues.error("Duplicate argument '" + call.word(i) + "' to SENTINEL CONFIG SET"));
+                return;
+            }
+            Optional<SentinelSettings> changed = changed(settings, option, value);
+            if (changed.isEmpty()) {
+                call.answer(ReplyValues.error("Invalid value '" + value + "' to SENTINEL CONFIG SET '" + call.word(i) + "'"));
+                return;
+            }
+            settings = changed.get();
         }
-        if (changed.isEmpty()) {
-            call.answer(ReplyValues.error("Invalid value '" + value + "' to SENTINEL CONFIG SET '" + option + "'"));
-            return;
-        }
-        access.use(changed.get());
+        access.use(settings);
+        Optional.ofNullable(given.get("loglevel")).map(ByteText::lower).ifPresent(access::setLogLevel);
         StateMachineRequests.ask(access, call, Event.FlushConfig::new);
-        if (credentials) {
+        if (given.containsKey("sentinel-user") || given.containsKey("sentinel-pass")) {
             access.submit(Event.PeerCredentialsChanged::new);
         }
+    }
+
+    /** Returns the settings with one option changed, or empty if the value is invalid. */
+    private static Optional<SentinelSettings> changed(SentinelSettings settings, String option, String value) {
+        return switch (option) {
+            case "resolve-hostnames" -> Arguments.yesOrNo(value).map(settings::resolvingHostnames);
+            case "announce-hostnames" -> Arguments.yesOrNo(value).map(settings::announcingHostnames);
+            case "announce-ip" -> Optional.of(settings.announcingIp(value));
+            case "announce-port" -> Arguments.integer(value)
+                    .filter(port -> port >= 0 && port <= 65535)
+                    .map(port -> settings.announcingPort(port.intValue()));
+            case "sentinel-user" -> Optional.of(settings.loggingInAs(value.isEmpty() ? null : value, settings.sentinelPass()));
+            case "sentinel-pass" -> Optional.of(settings.loggingInAs(settings.sentinelUser(), value.isEmpty() ? null : value));
+            // An ordinary directive (loglevel), which is not among the settings.
+            default -> Optional.ofNullable(Directives.find(option))
+                    .filter(directive -> directive.readLine(List.of(value), directive.defaultValue()) instanceof ParsedValue.Accepted)
+                    .map(directive -> settings);
+        };
     }
 
     void debug(Call call) {

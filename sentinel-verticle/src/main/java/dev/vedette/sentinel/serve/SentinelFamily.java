@@ -3,6 +3,7 @@ package dev.vedette.sentinel.serve;
 import static dev.vedette.commands.CommandFlag.ADMIN;
 import static dev.vedette.sentinel.serve.Command.command;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
@@ -52,14 +53,13 @@ final class SentinelFamily {
                         about("config", "Gets or sets sentinel-wide options.", -3)
                                 .runs(settingsOfAll::config),
                         about("debug", "Gets or sets internal timers.", -2).runs(settingsOfAll::debug),
-                        about("failover", "Forces a failover, even if the other sentinels do not agree.", 3)
-                                .runs(call -> StateMachineRequests.ask(
-                                        access, call, (at, id) -> new Event.FailoverRequested(at, id, call.word(2)))),
+                        about("failover", "Starts a planned failover.", -3).runs(this::failover),
                         about("flushconfig", "Rewrites the configuration file.", 2)
                                 .runs(call -> StateMachineRequests.ask(access, call, Event.FlushConfig::new)),
                         about("get-master-addr-by-name", "Returns the address of a master.", 3)
                                 .runs(this::masterAddress),
-                        help(),
+                        about("get-primary-addr-by-name", "Returns the address of a master.", 3).since("8.0.0").runs(this::masterAddress),
+ help(),
                         about("info-cache", "Shows the last INFO of each data node.", -3)
                                 .runs(this::infoCache),
                         about(
@@ -67,9 +67,8 @@ final class SentinelFamily {
                                         "Reports whether a master is down, and optionally votes for a leader.",
                                         6)
                                 .runs(this::isMasterDown),
-                        about("master", "Describes a master.", 3)
-                                .runs(call -> ofMaster(
-                                        call, master -> call.answer(new InstanceReplies(access).master(master)))),
+                        about("is-primary-down-by-addr", "Reports whether a master is down, and optionally votes for a leader.", 6).since("8.0.0").runs(this::isMasterDown),
+ about("master", "Describes a master.", 3).runs(this::master),
                         about("masters", "Describes all masters.", 2).runs(this::masters),
                         about("monitor", "Starts monitoring a master.", 6).runs(this::monitor),
                         about("myid", "Returns the run ID of this sentinel.", 2)
@@ -77,7 +76,9 @@ final class SentinelFamily {
                                         ReplyValues.text(access.state().myId()))),
                         about("pending-scripts", "Lists running and queued scripts.", 2)
                                 .runs(this::pendingScripts),
-                        about("remove", "Stops monitoring a master.", 3)
+                        about("primaries", "Describes all masters.", 2).since("8.0.0").runs(this::masters),
+ about("primary", "Describes a master.", 3).since("8.0.0").runs(this::master),
+ about("remove", "Stops monitoring a master.", 3)
                                 .runs(call -> StateMachineRequests.ask(
                                         access, call, (at, id) -> new Event.Remove(at, id, call.word(2)))),
                         about("replicas", "Describes the replicas of a master.", 3)
@@ -112,6 +113,10 @@ final class SentinelFamily {
     }
 
     // ------------------------------------------------------------------ queries
+
+    private void master(Call call) {
+        ofMaster(call, master -> call.answer(new InstanceReplies(access).master(master)));
+    }
 
     private void masters(Call call) {
         List<Reply> all = new ArrayList<>();
@@ -194,6 +199,16 @@ final class SentinelFamily {
     }
 
     // ------------------------------------------------------------------ commands that change state
+
+    private void failover(Call call) {
+        if (call.size() > 4) {
+            call.answer(new Reply.Error(Errors.arity("sentinel|failover")));
+        } else if (call.size() == 4 && !call.word(3).equalsIgnoreCase("coordinated")) {
+            call.answer(ReplyValues.error("Unknown failover option specified"));
+        } else {
+            StateMachineRequests.ask(access, call, (at, id) -> new Event.FailoverRequested(at, id, call.word(2), call.size() == 4));
+        }
+    }
 
     private void isMasterDown(Call call) {
         Optional<Long> port = Arguments.integer(call.word(3));
@@ -287,14 +302,11 @@ final class SentinelFamily {
                         "6.2.0",
                         "CKQUORUM <master-name>",
                         "    Check whether enough sentinels are up to reach the quorum and authorize a failover.",
-                        "CONFIG SET <param> <value>",
-                        "    Set a sentinel-wide option.",
-                        "CONFIG GET <param>",
+                        "CONFIG SET <param> <value> [<param> <value> ...]", "    Set sentinel-wide options.", "CONFIG GET <param> [<param> ...]",
                         "    Show sentinel-wide options.",
                         "DEBUG [<param> <value> ...]",
                         "    Show all timers in milliseconds, or change some.",
-                        "FAILOVER <master-name>",
-                        "    Force a failover, even if the other sentinels do not agree.",
+                        "FAILOVER <master-name> [COORDINATED]", "    Force a failover. With COORDINATED, a majority of sentinels and the master must take part.",
                         "FLUSHCONFIG",
                         "    Rewrite the configuration file with the current state.",
                         "GET-MASTER-ADDR-BY-NAME <master-name>",
@@ -313,7 +325,8 @@ final class SentinelFamily {
                         "    Return the run ID of this sentinel.",
                         "PENDING-SCRIPTS",
                         "    List running and queued scripts.",
-                        "REMOVE <master-name>",
+                        "PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME, IS-PRIMARY-DOWN-BY-ADDR", "    The same as the subcommands that are spelled with MASTER.",
+"REMOVE <master-name>",
                         "    Stop monitoring a master.",
                         "REPLICAS <master-name>",
                         "    Describe the replicas of a master.",

@@ -41,7 +41,7 @@ final class ServerFamily {
     /** A non-default INFO section, included only by name or with {@code everything}. */
     private static final String MASTERS = "masters";
 
-    private static final List<String> SHUTDOWN_WORDS = List.of("nosave", "save", "now", "force", "abort");
+    private static final List<String> SHUTDOWN_WORDS = List.of("nosave", "save", "now", "force", "abort", "safe");
     private static final long USEC_PER_MS = 1000;
 
     private final ServerContext server;
