@@ -46,7 +46,7 @@ final class SentinelMain {
         if (config.daemonize() && !Daemon.isRunning()) {
             exit(Daemon.start(log));
         }
-        log.setLevel(config.logLevel());
+        log.configure(config::show);
         log.writeTo(config.logfile().isEmpty() ? null : config.resolve(config.logfile()));
         if (config.isOn("syslog-enabled")) {
             log.sendTo(new Syslog(config.syslogIdent(), config.syslogFacility()));

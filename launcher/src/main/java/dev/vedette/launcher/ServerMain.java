@@ -81,7 +81,7 @@ public final class ServerMain {
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
             exit(Daemon.start(log));
         }
-        log.setLevel(config.getString("loglevel"));
+        log.configure(config::getString);
         log.writeTo(config.getString("logfile").isEmpty() ? null : config.getPath("logfile"));
         if (config.getBool("syslog-enabled")) {
             log.sendTo(new Syslog(config.getString("syslog-ident"), config.getString("syslog-facility")));

@@ -1,5 +1,6 @@
 package dev.vedette.launcher.log;
 
+import dev.vedette.config.AdjustableLog;
 import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -9,10 +10,11 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ResourceBundle;
 import java.util.TimeZone;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one node, in Redis's format: {@code pid:role dd Mon yyyy HH:MM:SS.mmm level message}. Writes to standard
+ * The log of one node, by default in Redis's format: {@code pid:role dd Mon yyyy HH:MM:SS.mmm level message}. Writes to standard
  * output or appends to a file. The file is reopened for each line, so log rotation needs no signal.
  *
  * <p>Levels map to Redis's: TRACE is debug {@code .}, DEBUG is verbose {@code -}, INFO is notice {@code *}, and WARNING
@@ -21,13 +23,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. A line that cannot be written is dropped, because logging must not stop the node.
  */
-public final class NodeLog implements System.Logger {
+public final class NodeLog implements System.Logger, AdjustableLog {
 
     static final String[] MONTHS = {"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
 
     private final String name;
     private final long pid = ProcessHandle.current().pid();
     private volatile Level threshold = Level.INFO;
+    private volatile LogFormat format = LogFormat.LEGACY;
     private volatile char role = 'C';
     private volatile @Nullable Path file;
     private volatile @Nullable Syslog syslog;
@@ -52,12 +55,19 @@ public final class NodeLog implements System.Logger {
         syslog = systemLog;
     }
 
-    /** Sets the threshold from a value of the {@code loglevel} directive. */
+    /** Applies {@code loglevel}, {@code log-format} and {@code log-timestamp-format}, whose values {@code directives} returns. */
+    public void configure(UnaryOperator<String> directives) {
+        setLevel(directives.apply("loglevel"));
+        format = new LogFormat(directives.apply("log-format"), directives.apply("log-timestamp-format"));
+    }
+
+    @Override
     public void setLevel(String loglevel) {
         threshold = switch (loglevel) {
             case "debug" -> Level.TRACE;
             case "verbose" -> Level.DEBUG;
             case "notice" -> Level.INFO;
+            case "nothing" -> Level.OFF;
             default -> Level.WARNING;
         };
     }
@@ -104,9 +114,11 @@ public final class NodeLog implements System.Logger {
         }
     }
 
-    /** Writes text without a prefix, regardless of the log level. */
+    /** Writes text without a prefix. Does nothing if the log is off, or if a program must be able to parse each line. */
     public void raw(String text) {
-        write(text);
+        if (threshold != Level.OFF && !format.isStructured()) {
+            write(text);
+        }
     }
 
     private void line(Level level, String message) {
@@ -124,33 +136,11 @@ public final class NodeLog implements System.Logger {
     }
 
     private String formatted(Level level, ZonedDateTime now, String message) {
-        StringBuilder line = new StringBuilder(48 + message.length());
-        line.append(pid).append(':').append(role).append(' ');
-        two(line, now.getDayOfMonth())
-                .append(' ')
-                .append(MONTHS[now.getMonthValue() - 1])
-                .append(' ');
-        line.append(now.getYear()).append(' ');
-        two(line, now.getHour()).append(':');
-        two(line, now.getMinute()).append(':');
-        two(line, now.getSecond()).append('.');
-        int millis = now.getNano() / 1_000_000;
-        line.append((char) ('0' + millis / 100));
-        two(line, millis % 100).append(' ').append(sign(level)).append(' ');
-        return line.append(message).append('\n').toString();
+        return format.line(pid, role, now, level, message);
     }
 
     static StringBuilder two(StringBuilder line, int number) {
         return line.append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
-    }
-
-    private static char sign(Level level) {
-        return switch (level) {
-            case ALL, TRACE -> '.';
-            case DEBUG -> '-';
-            case INFO -> '*';
-            case WARNING, ERROR, OFF -> '#';
-        };
     }
 
     private void write(String text) {

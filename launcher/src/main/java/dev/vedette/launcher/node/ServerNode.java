@@ -74,6 +74,14 @@ public final class ServerNode {
         ServerNode node = new ServerNode(vertx, config, log, end);
         node.store = node.makeStore();
         config.onChange(
+                changed -> {
+                    log.configure(changed::getString);
+                    return null;
+                },
+                "loglevel",
+                "log-format",
+                "log-timestamp-format");
+        config.onChange(
                 changed -> node.adjustOomScore() ? null : "Failed to set current oom_score_adj. Check server logs.",
                 "oom-score-adj",
                 "oom-score-adj-values");

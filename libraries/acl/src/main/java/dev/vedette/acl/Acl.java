@@ -129,6 +129,23 @@ public final class Acl {
         return true;
     }
 
+    /**
+     * Authenticates a client as the first enabled user among the names in its verified certificate
+     * (tls-auth-clients-user). If there is none, records that in the ACL LOG and leaves the client as the default user.
+     */
+    public void loginByCertificate(AclClient client, List<String> names) {
+        for (String name : names) {
+            User user = find(name);
+            if (user != null && user.isEnabled()) {
+                client.setUser(user, true);
+                return;
+            }
+        }
+        if (!names.isEmpty()) {
+            record(client, new SecurityLog.Violation(Denial.Reason.TLS_CERT, "toplevel", "", names.getLast()));
+        }
+    }
+
     /** Records a denied command in the ACL LOG, and returns the error reply with its code. */
     public String deny(AclClient client, Denial denial, Denial.Origin origin) {
         String context = origin == Denial.Origin.SCRIPT ? "lua" : contextOf(client);
@@ -136,11 +153,16 @@ public final class Acl {
         return denial.error(origin);
     }
 
+    public DenialCounts denials() {
+        return host.denials();
+    }
+
     private static String contextOf(AclClient client) {
         return client.inTransaction() ? "multi" : "toplevel";
     }
 
     private void record(AclClient client, SecurityLog.Violation violation) {
+        host.denials().add(violation.reason());
         log.add(violation, host.nowMillis(), client.describe(), Long.parseLong(host.setting("acllog-max-len")));
     }
 
@@ -202,14 +224,15 @@ public final class Acl {
     }
 
     /**
-     * Replaces all users with those from the ACL file.
+     * Replaces all users with those from the ACL file. Clients stay connected unless their user is gone or has lost a
+     * subscription.
      *
      * @param caller the client that ran ACL LOAD, or null at startup
      */
     void replaceAll(Map<String, User> read, @Nullable AclClient caller) {
         read.putIfAbsent(DEFAULT, newDefaultUser(commands, host));
         for (String name : names()) {
-            if (!name.equals(DEFAULT)) {
+            if (!read.containsKey(name)) {
                 remove(caller, name);
             }
         }

@@ -15,6 +15,9 @@ public interface AclClient {
 
     boolean isAuthenticated();
 
+    /** Returns the number of the selected database. */
+    int database();
+
     /** Returns whether the client is between MULTI and EXEC. */
     boolean inTransaction();
 

@@ -54,7 +54,8 @@ public final class AclCommands {
                         open("cat", -2, "Lists the ACL categories, or the commands in one category.", this::cat)
                                 .complexity("O(N) for N commands."),
                         admin("deluser", -3, "Deletes users and closes their connections.", this::removeUsers)
-                                .complexity("O(N) for N connected clients."),
+                                .complexity("O(N) for N connected clients.")
+                                .secrets((args, argument) -> argument >= 2),
                         admin(
                                         "dryrun",
                                         -4,
@@ -64,7 +65,8 @@ public final class AclCommands {
                                 .complexity("O(1)."),
                         open("genpass", -2, "Generates a secure random password.", AclCommands::generatePassword),
                         admin("getuser", 3, "Returns a user's flags, password hashes and permissions.", this::getUser)
-                                .complexity("O(N) for N rules and passwords of the user."),
+                                .complexity("O(N) for N rules and passwords of the user.")
+                                .secrets((args, argument) -> argument >= 2),
                         help(),
                         admin("list", 2, "Lists all users in configuration file syntax.", this::list)
                                 .complexity("O(N) for N users."),
@@ -174,11 +176,15 @@ public final class AclCommands {
                 .put("passwords", texts(user.passwords()));
         return putSelector(fields, user.root())
                 .put("selectors", ReplyValues.array(user.extraSelectors(), AclCommands::selector))
+                // Last, because some clients read the fields that Redis has by position.
+                .put("databases", user.root().describeDatabases())
                 .build();
     }
 
     private static Reply selector(Selector selector) {
-        return putSelector(new Fields(), selector).build();
+        return putSelector(new Fields(), selector)
+                .put("databases", selector.describeDatabases())
+                .build();
     }
 
     private static Fields putSelector(Fields fields, Selector selector) {
@@ -234,7 +240,7 @@ public final class AclCommands {
         if (!command.takes(inner.count())) {
             return new Reply.Error(Errors.arity(command.fullName()));
         }
-        Denial denial = user.check(command, inner);
+        Denial denial = user.check(command, inner, client.database());
         return denial == null ? OK : text(denial.explanation());
     }
 
@@ -281,6 +287,9 @@ public final class AclCommands {
                 .put("username", entry.violation.user())
                 .put("age-seconds", new Reply.Double((acl.host.nowMillis() - entry.atMillis) / 1000.0))
                 .put("client-info", entry.client)
+                .integer("entry-id", entry.id)
+                .integer("timestamp-created", entry.createdMillis)
+                .integer("timestamp-last-updated", entry.atMillis)
                 .build();
     }
 }

@@ -15,6 +15,9 @@ public interface AclHost {
     /** Returns a directive's value in CONFIG GET format. */
     String setting(String directive);
 
+    /** Returns the server's counters of denials. */
+    DenialCounts denials();
+
     /** Resolves a path from the configuration. */
     Path resolve(String path);
 }

@@ -4,6 +4,7 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,8 @@ sealed interface AclRule {
         RESETKEYS,
         ALLCHANNELS,
         RESETCHANNELS,
+        ALLDBS,
+        RESETDBS,
         ALLCOMMANDS,
         NOCOMMANDS,
         CLEARSELECTORS,
@@ -73,6 +76,9 @@ sealed interface AclRule {
      */
     record Commands(String about, boolean allow) implements AclRule {}
 
+    /** A database rule: {@code db=0,1}. It replaces the allowed databases. */
+    record Databases(String list) implements AclRule {}
+
     /** A selector: {@code (rule rule ...)}, an independent set of permissions. */
     record Selector(List<String> rules) implements AclRule {}
 
@@ -87,6 +93,9 @@ sealed interface AclRule {
         }
         if (rule.isEmpty()) {
             return new Unknown();
+        }
+        if (rule.regionMatches(true, 0, "db=", 0, 3)) {
+            return new Databases(rule.substring(3));
         }
         String rest = rule.substring(1);
         return switch (rule.charAt(0)) {
@@ -118,6 +127,8 @@ sealed interface AclRule {
             case "resetchannels" -> Flag.RESETCHANNELS;
             case "allcommands", "+@all" -> Flag.ALLCOMMANDS;
             case "nocommands", "-@all" -> Flag.NOCOMMANDS;
+            case "alldbs" -> Flag.ALLDBS;
+            case "resetdbs" -> Flag.RESETDBS;
             case "clearselectors" -> Flag.CLEARSELECTORS;
             case "reset" -> Flag.RESET;
             default -> null;
@@ -155,7 +166,7 @@ sealed interface AclRule {
         List<String> rules = new ArrayList<>();
         StringBuilder open = null;
         for (String word : words) {
-            if (word.startsWith("(") && !word.endsWith(")")) {
+            if (open == null && word.startsWith("(") && !word.endsWith(")")) {
                 open = new StringBuilder(word);
             } else if (open != null) {
                 open.append(' ').append(word);
@@ -172,11 +183,14 @@ sealed interface AclRule {
 
     /** Returns the argument with the unclosed parenthesis. */
     static String unclosed(List<String> words) {
-        for (int i = words.size() - 1; i >= 0; i--) {
-            if (words.get(i).startsWith("(") && !words.get(i).endsWith(")")) {
-                return words.get(i);
+        String open = null;
+        for (String word : words) {
+            if (word.endsWith(")")) {
+                open = null;
+            } else if (open == null && word.startsWith("(")) {
+                open = word;
             }
         }
-        throw new IllegalArgumentException("every parenthesis is closed");
+        return Objects.requireNonNull(open, "every parenthesis is closed");
     }
 }

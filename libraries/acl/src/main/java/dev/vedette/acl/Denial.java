@@ -14,14 +14,23 @@ public record Denial(Reason reason, int argument, String object, String user) {
 
     /** The kinds of denial, from least to most specific. */
     public enum Reason {
-        COMMAND,
-        KEY,
-        AUTH,
-        CHANNEL;
+        DATABASE("db"),
+        COMMAND("cmd"),
+        KEY("key"),
+        CHANNEL("channel"),
+        AUTH("auth"),
+        TLS_CERT("tls_cert");
+
+        /** The name of the counter in INFO. */
+        final String counter;
+
+        Reason(String suffix) {
+            this.counter = "acl_access_denied_" + suffix;
+        }
 
         /** Returns the name shown in ACL LOG. */
         String word() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
@@ -35,34 +44,36 @@ public record Denial(Reason reason, int argument, String object, String user) {
 
     String error(Origin origin) {
         return switch (origin) {
-            case CLIENT ->
-                "NOPERM this user has no permissions to "
-                        + switch (reason) {
-                            case KEY -> "access one of the keys used as arguments";
-                            case CHANNEL -> "access one of the channels used as arguments";
-                            default -> "run the '" + object + "' command";
-                        };
+            case CLIENT -> "NOPERM " + summary();
             case EXEC ->
                 "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. This"
                         + " command is no longer allowed for the following reason: no permission to "
                         + switch (reason) {
                             case KEY -> "touch the specified keys";
                             case CHANNEL -> "access one of the channels used as arguments";
+                            case DATABASE -> "access database";
                             default -> "execute the command or subcommand";
                         };
-            case SCRIPT ->
-                "ERR The user executing the script "
-                        + switch (reason) {
-                            case KEY -> "can't access at least one of the keys mentioned in the command arguments";
-                            case CHANNEL -> "can't publish to the channel mentioned in the command";
-                            default -> "can't run this command or subcommand";
-                        };
+            case SCRIPT -> "ERR ACL failure in script: " + summary();
+        };
+    }
+
+    /** Returns the reason without the denied argument, which only an administrator may see. */
+    private String summary() {
+        return switch (reason) {
+            case DATABASE -> "No permissions to access database";
+            case KEY, CHANNEL -> "No permissions to access a " + reason.word();
+            default -> explanation();
         };
     }
 
     /** Returns the reply of ACL DRYRUN, which names the denied object. */
     String explanation() {
-        return "This user has no permissions to " + (reason == Reason.COMMAND ? "run the '" : "access the '") + object
-                + "' " + reason.word();
+        return "User " + user + " has no permissions to "
+                + switch (reason) {
+                    case DATABASE -> "access database " + object;
+                    case COMMAND -> "run the '" + object + "' command";
+                    default -> "access the '" + object + "' " + reason.word();
+                };
     }
 }

@@ -27,11 +27,15 @@ final class SecurityLog {
     /** A log entry: the denied action, its count and the time of its last occurrence. */
     static final class Entry {
         final Violation violation;
+        final long id;
+        final long createdMillis;
         long count = 1;
         long atMillis;
         String client;
 
-        Entry(Violation violation, long atMillis, String client) {
+        Entry(Violation violation, long id, long atMillis, String client) {
+            this.id = id;
+            this.createdMillis = atMillis;
             this.violation = violation;
             this.atMillis = atMillis;
             this.client = client;
@@ -39,6 +43,7 @@ final class SecurityLog {
     }
 
     private final Deque<Entry> entries = new ArrayDeque<>();
+    private long nextId;
 
     /**
      * Adds an entry, or merges it with a recent duplicate.
@@ -47,7 +52,7 @@ final class SecurityLog {
      * @param lengthMax maximum number of entries to keep
      */
     void add(Violation violation, long nowMillis, String client, long lengthMax) {
-        Entry same = takeSame(violation, nowMillis);
+        Entry same = lengthMax == 0 ? null : takeSame(violation, nowMillis);
         if (same != null) {
             same.count++;
             same.atMillis = nowMillis;
@@ -55,7 +60,7 @@ final class SecurityLog {
             entries.addFirst(same);
             return;
         }
-        entries.addFirst(new Entry(violation, nowMillis, client));
+        entries.addFirst(new Entry(violation, nextId++, nowMillis, client));
         while (entries.size() > lengthMax) {
             entries.removeLast();
         }

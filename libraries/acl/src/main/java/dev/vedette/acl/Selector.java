@@ -13,10 +13,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ACL selector: a set of allowed commands, keys and channels that are checked together. Each user has a root
+ * An ACL selector: a set of allowed commands, keys, channels and databases that are checked together. Each user has a root
  * selector and may have more.
  */
 final class Selector {
@@ -25,6 +26,7 @@ final class Selector {
     private static final int WRITE = 2;
 
     private final CommandSet commands;
+    private DatabaseSet databases = DatabaseSet.ALL;
     private boolean allKeys;
     private boolean allChannels;
     /** Maps each key pattern to its permissions, a bit mask of {@link #READ} and {@link #WRITE}. */
@@ -32,7 +34,7 @@ final class Selector {
 
     private final Set<String> channels = new LinkedHashSet<>();
 
-    /** Creates a selector that allows nothing, except all channels if {@code allChannels} is set. */
+    /** Creates a selector that allows all databases but nothing else, except all channels if {@code allChannels} is set. */
     Selector(CommandTable<?> table, boolean allChannels) {
         this(new CommandSet(table));
         this.allChannels = allChannels;
@@ -44,6 +46,7 @@ final class Selector {
 
     Selector copy() {
         Selector copy = new Selector(commands.copy());
+        copy.databases = databases;
         copy.allKeys = allKeys;
         copy.allChannels = allChannels;
         copy.keys.putAll(keys);
@@ -65,6 +68,11 @@ final class Selector {
         if (rule instanceof AclRule.Channels channelRule) {
             return addChannels(channelRule);
         }
+        if (rule instanceof AclRule.Databases(String list)) {
+            RuleError error = DatabaseSet.validate(list);
+            databases = error == null ? DatabaseSet.of(list) : databases;
+            return error;
+        }
         return rule instanceof AclRule.Commands commandRule ? commands.apply(commandRule) : RuleError.SYNTAX;
     }
 
@@ -74,6 +82,8 @@ final class Selector {
             case RESETKEYS -> resetKeys(false);
             case ALLCHANNELS -> resetChannels(true);
             case RESETCHANNELS -> resetChannels(false);
+            case ALLDBS -> databases = DatabaseSet.ALL;
+            case RESETDBS -> databases = DatabaseSet.NONE;
             case ALLCOMMANDS -> commands.reset(true);
             case NOCOMMANDS -> commands.reset(false);
             default -> {
@@ -118,9 +128,9 @@ final class Selector {
 
     // ------------------------------------------------------------------ permission checks
 
-    /** Returns true if all commands, keys and channels are allowed. */
+    /** Returns true if all commands, keys, channels and databases are allowed. */
     boolean isUnrestricted() {
-        return allKeys && allChannels && commands.isEverything();
+        return allKeys && allChannels && databases.all() && commands.isEverything();
     }
 
     /** A failed check. {@code argument} is the index of the denied argument, or 0 for the command itself. */
@@ -135,7 +145,11 @@ final class Selector {
 
     /** Returns the reason why the command is denied, or null if it is allowed. */
     @Nullable
-    Failure check(CommandSpec<?> command, Args args) {
+    Failure check(CommandSpec<?> command, Args args, int database, IntSupplier databaseCount) {
+        int deniedDatabase = databases.denied(command, args, database, databaseCount);
+        if (deniedDatabase >= 0) {
+            return new Failure(Denial.Reason.DATABASE, deniedDatabase);
+        }
         if (!command.has(CommandFlag.NO_AUTH) && !commands.allows(command, args)) {
             return new Failure(Denial.Reason.COMMAND, 0);
         }
@@ -238,12 +252,19 @@ final class Selector {
         return String.join(" ", patterns);
     }
 
-    /** Returns rules that reproduce this selector from an empty one. */
+    String describeDatabases() {
+        return databases.describe();
+    }
+
+    /** Returns rules that reproduce this selector from a new one. Omits {@code alldbs}, which Redis would reject. */
     String describe() {
         List<String> rules = new ArrayList<>();
         rules.add(describeKeys());
         rules.add(allChannels ? "" : "resetchannels");
         rules.add(describeChannels());
+        if (!databases.all()) {
+            rules.add(databases.numbers().isEmpty() ? "resetdbs" : databases.describe());
+        }
         rules.add(describeCommands());
         rules.removeIf(String::isEmpty);
         return String.join(" ", rules);

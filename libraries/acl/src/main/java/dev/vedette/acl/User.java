@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,22 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class User {
 
-    /**
-     * The sanitize-payload flag. It is stored and reported but has no effect, because every RESTORE payload is
-     * validated.
-     */
-    private enum Sanitizing {
-        UNSET,
-        SKIP,
-        DO
-    }
-
     private final String name;
     private final CommandTable<?> table;
     private final AclHost host;
+    private final IntSupplier databaseCount;
     private boolean enabled;
     private boolean nopass;
-    private Sanitizing sanitizing = Sanitizing.UNSET;
+
+    /** The skip-sanitize-payload flag. It is only reported, because every RESTORE payload is validated. */
+    private boolean skipsSanitizing;
+
     /** SHA-256 of each password, 64 hexadecimal digits in lower case. */
     private final Set<String> passwords = new LinkedHashSet<>();
     /** The first element is the root selector. */
@@ -53,6 +48,7 @@ public final class User {
         this.name = name;
         this.table = table;
         this.host = host;
+        this.databaseCount = () -> Integer.parseInt(host.setting("databases"));
         selectors.add(newSelector());
     }
 
@@ -64,7 +60,7 @@ public final class User {
     void copyFrom(User other) {
         enabled = other.enabled;
         nopass = other.nopass;
-        sanitizing = other.sanitizing;
+        skipsSanitizing = other.skipsSanitizing;
         passwords.clear();
         passwords.addAll(other.passwords);
         selectors.clear();
@@ -127,11 +123,11 @@ public final class User {
         return unrestricted;
     }
 
-    /** Returns the most specific reason why the command is denied, or null if it is allowed. */
-    public @Nullable Denial check(CommandSpec<?> command, Args args) {
+    /** Returns the most specific reason why the command is denied with {@code database} selected, or null. */
+    public @Nullable Denial check(CommandSpec<?> command, Args args, int database) {
         Selector.Failure furthest = null;
         for (Selector selector : selectors) {
-            Selector.Failure failure = selector.check(command, args);
+            Selector.Failure failure = selector.check(command, args, database, databaseCount);
             if (failure == null) {
                 return null;
             }
@@ -142,9 +138,10 @@ public final class User {
     }
 
     /** Returns true if a selector that allows the command also allows reading all keys. */
-    public boolean readsAllKeys(CommandSpec<?> command, Args args) {
+    public boolean readsAllKeys(CommandSpec<?> command, Args args, int database) {
         return selectors.stream()
-                .anyMatch(selector -> selector.readsAllKeys() && selector.check(command, args) == null);
+                .anyMatch(selector ->
+                        selector.readsAllKeys() && selector.check(command, args, database, databaseCount) == null);
     }
 
     /** Returns true if each of the client's subscriptions is allowed by some selector. */
@@ -186,8 +183,8 @@ public final class User {
         switch (flag) {
             case ON -> enabled = true;
             case OFF -> enabled = false;
-            case SKIP_SANITIZE_PAYLOAD -> sanitizing = Sanitizing.SKIP;
-            case SANITIZE_PAYLOAD -> sanitizing = Sanitizing.DO;
+            case SKIP_SANITIZE_PAYLOAD -> skipsSanitizing = true;
+            case SANITIZE_PAYLOAD -> skipsSanitizing = false;
             case NOPASS -> resetPasswords(true);
             case RESETPASS -> resetPasswords(false);
             case CLEARSELECTORS -> clearSelectors();
@@ -202,7 +199,7 @@ public final class User {
     private void reset() {
         resetPasswords(false);
         enabled = false;
-        sanitizing = Sanitizing.DO;
+        skipsSanitizing = false;
         selectors.clear();
         selectors.add(newSelector());
         extraUnrestricted = false;
@@ -250,11 +247,7 @@ public final class User {
         if (nopass) {
             flags.add("nopass");
         }
-        switch (sanitizing) {
-            case SKIP -> flags.add("skip-sanitize-payload");
-            case DO -> flags.add("sanitize-payload");
-            case UNSET -> {}
-        }
+        flags.add(skipsSanitizing ? "skip-sanitize-payload" : "sanitize-payload");
         return flags;
     }
 

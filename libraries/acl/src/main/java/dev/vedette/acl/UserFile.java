@@ -32,7 +32,7 @@ final class UserFile {
         Map<String, User> read = new TreeMap<>();
         StringBuilder errors = new StringBuilder();
         for (ConfigLines.Line line : lines) {
-            if (!line.text().isEmpty()) {
+            if (line.isDirective()) {
                 readLine(acl, file, line.number(), line.text(), read, errors);
             }
         }

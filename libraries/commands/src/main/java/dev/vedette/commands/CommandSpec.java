@@ -67,6 +67,7 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
     private @Nullable KeyFinder keyFinder;
     private @Nullable Secrets secrets;
     private Channels channels = Channels.NONE;
+    private @Nullable DatabaseUse databases;
     private int number = -1;
     private @Nullable Function<Args, List<String>> keyFlags;
     private @Nullable FlagFinder flagFinder;
@@ -157,6 +158,12 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
         return self();
     }
 
+    /** Sets the databases that the command accesses other than through the client's selection. */
+    public C databases(DatabaseUse use) {
+        databases = use;
+        return self();
+    }
+
     /** Sets the command's index within its table. */
     void setNumber(int position) {
         number = position;
@@ -211,6 +218,7 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
         copy.keyFinder = keyFinder;
         copy.secrets = secrets;
         copy.channels = channels;
+        copy.databases = databases;
         copy.keyFlags = keyFlags;
         copy.flagFinder = flagFinder;
         for (C subcommand : subcommands.values()) {
@@ -310,6 +318,11 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
     /** Returns the fallback for keys that {@link #keySpecs} cannot describe, or null. */
     public @Nullable KeyFinder keyFinder() {
         return keyFinder;
+    }
+
+    /** See {@link #databases(DatabaseUse)}. Returns null for most commands. */
+    public @Nullable DatabaseUse databases() {
+        return databases;
     }
 
     /** See {@link #channels(Channels)}. */

@@ -175,31 +175,28 @@ public sealed interface CompoundSyntax extends Syntax {
     }
 
     /**
-     * {@code notify-keyspace-events}; the value is a string of event classes in the order that CONFIG GET uses.
-     * Combined with {@code A}, class {@code n} takes effect but is not displayed.
+     * {@code notify-keyspace-events}; the value is a string of event classes in the order that CONFIG GET uses. Combined
+     * with {@code A}, the classes {@code n}, {@code o} and {@code c} take effect, but as in Redis, CONFIG GET omits them.
      */
     record KeyspaceEvents() implements CompoundSyntax {
-        /** The classes that {@code A} expands to, in display order. */
+
+        /** The classes that {@code A} expands to, in display order. It also includes {@code a}, which never occurs here. */
         private static final String ALL = "g$lshzxetd";
 
-        private static final String NEW = "n";
-        private static final String LAST = "KEm";
+        private static final String NOT_IN_ALL = "noc";
+        private static final String LAST = "KEmSTIV";
 
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() != 1) {
                 return ParsedValue.refused("wrong number of arguments");
             }
-            String classes = words.getFirst();
-            for (int i = 0; i < classes.length(); i++) {
-                if (("A" + ALL + NEW + LAST).indexOf(classes.charAt(i)) < 0) {
-                    return ParsedValue.refused("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
-                }
+            String classes = words.getFirst().replace("A", ALL);
+            if (!pick(classes, ALL + "a" + NOT_IN_ALL + LAST).equals(classes)) {
+                return ParsedValue.refused("Invalid event class character. Use 'Ag$lshzxeKEtmdnocaSTIV'.");
             }
-            String expanded = classes.replace("A", ALL);
-            boolean all = ALL.chars().allMatch(c -> expanded.indexOf(c) >= 0);
-            StringBuilder shown = new StringBuilder(all ? "A" + pick(NEW, expanded) : pick(ALL + NEW, expanded));
-            return ParsedValue.accepted(shown.append(pick(LAST, expanded)).toString());
+            String types = pick(ALL, classes).equals(ALL) ? "A" : pick(ALL + "a", classes);
+            return ParsedValue.accepted(types + pick(NOT_IN_ALL + LAST, classes));
         }
 
         private static String pick(String candidates, String from) {
@@ -215,12 +212,12 @@ public sealed interface CompoundSyntax extends Syntax {
         @Override
         public String show(Object value) {
             String classes = (String) value;
-            return classes.startsWith("A") ? classes.replace(NEW, "") : classes;
+            return classes.startsWith("A") ? "A" + pick(LAST, classes) : classes;
         }
 
         @Override
         public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
-            return List.of(new RewriteLine(name + " " + Quoting.quote(show(value)), !((String) value).isEmpty()));
+            return List.of(new RewriteLine(name + " " + Quoting.quote((String) value), !((String) value).isEmpty()));
         }
     }
 

@@ -145,8 +145,7 @@ public final class Directive {
     }
 
     /**
-     * Returns the name used by later versions, or null. It is accepted everywhere, but CONFIG GET patterns do not match
-     * it.
+     * Returns the name used by later versions, or null. It is accepted everywhere. CONFIG GET patterns match it unless the directive is immutable.
      */
     public @Nullable String laterName() {
         return laterName;

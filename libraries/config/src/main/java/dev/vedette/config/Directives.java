@@ -87,7 +87,7 @@ public final class Directives {
                     CompoundSyntax.OutputBufferLimits.DEFAULT,
                     MULTI_ARG),
             memory("proto-max-bulk-len", 512 * MIB, false, MIB, LONG_MAX),
-            integer("io-threads", 1, 1, 128, IMMUTABLE),
+            integer("io-threads", 1, 1, 256, IMMUTABLE),
             yesNo("io-threads-do-reads", false, IMMUTABLE, NO_EFFECT),
 
             // TLS.
@@ -116,7 +116,7 @@ public final class Directives {
             yesNo("daemonize", false, IMMUTABLE),
             choice("supervised", "no", List.of("upstart", "systemd", "auto", "no"), IMMUTABLE),
             optionalText("pidfile", IMMUTABLE),
-            choice("loglevel", "notice", List.of("debug", "verbose", "notice", "warning")),
+            choice("loglevel", "notice", List.of("debug", "verbose", "notice", "warning", "nothing")),
             text("logfile", "", IMMUTABLE),
             yesNo("syslog-enabled", false, IMMUTABLE),
             text("syslog-ident", "redis", IMMUTABLE),
@@ -178,9 +178,11 @@ public final class Directives {
                             "volatile-lfu",
                             "volatile-random",
                             "volatile-ttl",
+                            "volatile-lrm",
                             "allkeys-lru",
                             "allkeys-lfu",
                             "allkeys-random",
+                            "allkeys-lrm",
                             "noeviction")),
             integer("maxmemory-samples", 5, 1, INT_MAX),
             integer("maxmemory-eviction-tenacity", 10, 0, 100),
@@ -190,7 +192,7 @@ public final class Directives {
             yesNo("activerehashing", true, NO_EFFECT),
             yesNo("lazyfree-lazy-eviction", false),
             yesNo("lazyfree-lazy-expire", false),
-            yesNo("lazyfree-lazy-server-del", false, NO_EFFECT),
+            yesNo("lazyfree-lazy-server-del", false),
             yesNo("lazyfree-lazy-user-del", false),
             yesNo("lazyfree-lazy-user-flush", false),
             unsigned("hash-max-listpack-entries", 512, 0, LONG_MAX).alias("hash-max-ziplist-entries"),
@@ -273,7 +275,11 @@ public final class Directives {
             yesNo("repl-diskless-sync", true),
             integer("repl-diskless-sync-delay", 5, 0, INT_MAX),
             integer("repl-diskless-sync-max-replicas", 0, 0, INT_MAX),
-            choice("repl-diskless-load", "disabled", List.of("disabled", "on-empty-db", "swapdb"), DENY_LOADING),
+            choice(
+                    "repl-diskless-load",
+                    "disabled",
+                    List.of("disabled", "on-empty-db", "swapdb", "flushdb", "flush-before-load"),
+                    DENY_LOADING),
             integer("repl-ping-replica-period", 10, 1, INT_MAX).alias("repl-ping-slave-period"),
             integer("repl-timeout", 60, 1, INT_MAX),
             yesNo("repl-disable-tcp-nodelay", false),
@@ -340,6 +346,12 @@ public final class Directives {
         return BY_NAME.get(ByteText.lower(name));
     }
 
+    /** Returns whether a lower-case name is a module's setting: {@code module.name}, or one of the modules in Redis 8. */
+    public static boolean isModuleSetting(String name) {
+        return name.indexOf('.') >= 0
+                || Stream.of("search-", "ts-", "bf-", "cf-").anyMatch(name::startsWith);
+    }
+
     private static Map<String, Directive> byName() {
         Map<String, Directive> byName = new HashMap<>(512);
         for (Directive directive : ALL) {
@@ -361,7 +373,7 @@ public final class Directives {
 
     private static PlainSyntax.Choices shutdownChoices() {
         return new PlainSyntax.Choices(
-                List.of("default", "save", "nosave", "now", "force"),
+                List.of("default", "save", "nosave", "now", "force", "safe", "failover"),
                 chosen -> chosen.contains("save") && chosen.contains("nosave")
                         ? "shutdown options SAVE and NOSAVE can't be used simultaneously"
                         : null);

@@ -18,8 +18,8 @@ import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
 
 /**
- * Directives added by Redis 7.2 to 8 and by Valkey, declared so that their configuration files are accepted. CONFIG GET
- * returns them only by exact name, so that clients see a Redis 7.0.
+ * Directives added by Redis 7.2 to 8.8 and by Valkey. CONFIG GET patterns skip those that these servers hide, and the
+ * immutable ones: tools that save {@code CONFIG GET *} and restore it know only Redis 7's immutable directives.
  */
 final class LaterDirectives {
 
@@ -32,27 +32,44 @@ final class LaterDirectives {
 
     static final List<Directive> ALL = List.of(
             // Redis 7.2 to 8, and Valkey.
-            integer("slowlog-entry-max-argc", 32, 2, INT_MAX, HIDDEN),
-            integer("slowlog-entry-max-string-len", 128, 1, LONG_MAX, HIDDEN),
-            text("locale-collate", "", HIDDEN),
-            integer("stream-idmp-duration", 100, 1, 86_400, HIDDEN),
-            integer("stream-idmp-maxsize", 100, 1, 10_000, HIDDEN),
-            unsigned("set-max-listpack-entries", 128, 0, LONG_MAX, HIDDEN, NO_EFFECT),
-            unsigned("set-max-listpack-value", 64, 0, LONG_MAX, HIDDEN, NO_EFFECT),
-            yesNo("hide-user-data-from-log", false, HIDDEN, NO_EFFECT),
-            unsigned("max-new-connections-per-cycle", 10, 1, 1000, HIDDEN, NO_EFFECT),
-            unsigned("max-new-tls-connections-per-cycle", 1, 1, 1000, HIDDEN, NO_EFFECT),
+            integer("slowlog-entry-max-argc", 32, 2, INT_MAX),
+            integer("slowlog-entry-max-string-len", 128, 1, LONG_MAX),
+            text("locale-collate", ""),
+            integer("stream-idmp-duration", 100, 1, 86_400),
+            integer("stream-idmp-maxsize", 100, 1, 10_000),
+            unsigned("set-max-listpack-entries", 128, 0, LONG_MAX, NO_EFFECT),
+            unsigned("set-max-listpack-value", 64, 0, LONG_MAX, NO_EFFECT),
+            yesNo("hide-user-data-from-log", false),
+            unsigned("max-new-connections-per-cycle", 10, 1, 1000, NO_EFFECT),
+            unsigned("max-new-tls-connections-per-cycle", 1, 1, 1000, NO_EFFECT),
             yesNo("repl-rdb-channel", false, HIDDEN, NO_EFFECT),
-            memory("replica-full-sync-buffer-limit", 0, false, 0, LONG_MAX, HIDDEN, NO_EFFECT),
+            memory("replica-full-sync-buffer-limit", 0, false, 0, LONG_MAX, NO_EFFECT),
             yesNo("lazyexpire-nested-arbitrary-keys", true, HIDDEN, NO_EFFECT),
             yesNo("lua-enable-deprecated-api", false, HIDDEN, NO_EFFECT, IMMUTABLE)
                     .renamed("lua-enable-insecure-api"),
-            optionalText("cluster-announce-human-nodename", HIDDEN, NO_EFFECT),
+            optionalText("cluster-announce-human-nodename", NO_EFFECT),
             integer("cluster-ping-interval", 0, 0, LONG_MAX, HIDDEN, NO_EFFECT),
-            integer("cluster-compatibility-sample-ratio", 0, 0, 100, HIDDEN, NO_EFFECT),
-            yesNo("cluster-slot-stats-enabled", false, HIDDEN, NO_EFFECT),
+            integer("cluster-compatibility-sample-ratio", 0, 0, 100, NO_EFFECT),
+            special(
+                    "cluster-slot-stats-enabled",
+                    new PlainSyntax.Choices(List.of("no", "yes", "cpu", "net", "mem"), chosen -> null),
+                    "no",
+                    MULTI_ARG,
+                    NO_EFFECT),
+            memory("cluster-slot-migration-handoff-max-lag-bytes", MIB, false, 0, LONG_MAX, NO_EFFECT),
+            integer("cluster-slot-migration-write-pause-timeout", 10_000, 0, LONG_MAX, NO_EFFECT),
+            integer("cluster-slot-migration-max-archived-tasks", 32, 1, INT_MAX, HIDDEN, NO_EFFECT),
+            integer("cluster-slot-migration-sync-buffer-drain-timeout", 60_000, 0, LONG_MAX, HIDDEN, NO_EFFECT),
+            choice("tls-auth-clients-user", "off", List.of("CN", "URI", "off")),
+            integer("aof-load-corrupt-tail-max-size", 0, 0, LONG_MAX),
+            yesNo("key-memory-histograms", false, NO_EFFECT),
+            integer("lookahead", 16, 1, INT_MAX, NO_EFFECT),
+            integer("array-slice-size", 4096, 256, 65_536, NO_EFFECT),
+            integer("array-sparse-kmax", 10, 0, 256, NO_EFFECT),
+            integer("array-sparse-kmin", 5, 0, 256, NO_EFFECT),
+            yesNo("vset-force-single-threaded-execution", false, NO_EFFECT),
 
-            // Specific to Vedette, but only needed with TLS and therefore hidden like the rest of this list.
+            // Specific to Vedette, but only needed with TLS and therefore hidden.
             choice("tls-library", "auto", List.of("auto", "boringssl", "jdk"), HIDDEN),
 
             // Specific to Vedette.
@@ -65,31 +82,45 @@ final class LaterDirectives {
 
             // Valkey.
             optionalText("unixsocketgroup", HIDDEN, IMMUTABLE),
-            integer("tls-auto-reload-interval", 0, 0, INT_MAX, HIDDEN),
-            text("availability-zone", "", HIDDEN),
-            choice("log-format", "legacy", List.of("legacy", "logfmt"), HIDDEN),
-            choice("log-timestamp-format", "legacy", List.of("legacy", "iso8601", "milliseconds"), HIDDEN),
-            choice("rdb-version-check", "strict", List.of("strict", "relaxed"), HIDDEN),
-            yesNo("import-mode", false, HIDDEN),
-            integer("rdma-port", 0, 0, 65535, HIDDEN),
-            special("rdma-bind", new CompoundSyntax.BindAddresses(), List.of(), HIDDEN, NO_EFFECT, MULTI_ARG),
+            integer("tls-auto-reload-interval", 0, 0, INT_MAX),
+            text("availability-zone", ""),
+            choice("log-format", "legacy", List.of("legacy", "logfmt", "json")),
+            choice("log-timestamp-format", "legacy", List.of("legacy", "iso8601", "milliseconds")),
+            choice("rdb-version-check", "strict", List.of("strict", "relaxed")),
+            yesNo("import-mode", false),
+            integer("rdma-port", 0, 0, 65535),
+            special("rdma-bind", new CompoundSyntax.BindAddresses(), List.of(), NO_EFFECT, MULTI_ARG),
             integer("rdma-rx-size", MIB, 64 * 1024, 16 * MIB, HIDDEN, NO_EFFECT, IMMUTABLE),
             integer("rdma-completion-vector", -1, -1, 1024, HIDDEN, NO_EFFECT, IMMUTABLE),
-            yesNo("dual-channel-replication-enabled", false, HIDDEN, NO_EFFECT),
-            yesNo("extended-redis-compatibility", false, HIDDEN, NO_EFFECT),
+            yesNo("dual-channel-replication-enabled", false, NO_EFFECT),
+            yesNo("extended-redis-compatibility", false, NO_EFFECT),
             yesNo("enable-debug-assert", false, HIDDEN, NO_EFFECT, IMMUTABLE),
             text("debug-context", "", HIDDEN, NO_EFFECT),
             integer("events-per-io-thread", 2, 0, INT_MAX, HIDDEN),
-            integer("prefetch-batch-max-size", 16, 0, 128, HIDDEN, NO_EFFECT),
-            integer("active-defrag-cycle-us", 500, 0, 100_000, HIDDEN, NO_EFFECT),
-            integer("commandlog-request-larger-than", MIB, -1, LONG_MAX, HIDDEN),
-            integer("commandlog-reply-larger-than", MIB, -1, LONG_MAX, HIDDEN),
-            integer("commandlog-large-request-max-len", 128, 0, LONG_MAX, HIDDEN),
-            integer("commandlog-large-reply-max-len", 128, 0, LONG_MAX, HIDDEN),
-            integer("cluster-manual-failover-timeout", 5000, 1, INT_MAX, HIDDEN, NO_EFFECT),
-            unsigned("cluster-blacklist-ttl", 60, 0, ULONG_MAX, HIDDEN, NO_EFFECT),
-            optionalText("cluster-announce-client-ipv4", HIDDEN, NO_EFFECT),
-            optionalText("cluster-announce-client-ipv6", HIDDEN, NO_EFFECT));
+            integer("prefetch-batch-max-size", 16, 0, 128, NO_EFFECT),
+            integer("active-defrag-cycle-us", 500, 0, 100_000, NO_EFFECT),
+            integer("commandlog-request-larger-than", MIB, -1, LONG_MAX),
+            integer("commandlog-reply-larger-than", MIB, -1, LONG_MAX),
+            integer("commandlog-large-request-max-len", 128, 0, LONG_MAX),
+            integer("commandlog-large-reply-max-len", 128, 0, LONG_MAX),
+            integer("cluster-manual-failover-timeout", 5000, 1, INT_MAX, NO_EFFECT),
+            unsigned("cluster-blacklist-ttl", 60, 0, ULONG_MAX, NO_EFFECT),
+            yesNo("mptcp", false, HIDDEN, IMMUTABLE),
+            yesNo("repl-mptcp", false, HIDDEN, IMMUTABLE),
+            optionalText("hash-seed", HIDDEN, IMMUTABLE),
+            yesNo("io-threads-always-active", false, HIDDEN, NO_EFFECT),
+            integer("min-io-threads-avoid-copy-reply", 7, 0, INT_MAX, HIDDEN, NO_EFFECT),
+            integer("min-string-size-avoid-copy-reply", 16_384, 0, INT_MAX, HIDDEN, NO_EFFECT),
+            integer("min-string-size-avoid-copy-reply-threaded", 65_536, 0, INT_MAX, HIDDEN, NO_EFFECT),
+            memory("slot-migration-max-failover-repl-bytes", 0, true, 0, ULONG_MAX, NO_EFFECT),
+            integer("cluster-databases", 1, 1, INT_MAX, HIDDEN, NO_EFFECT, IMMUTABLE),
+            choice("cluster-config-save-behavior", "sync", List.of("sync", "best-effort"), NO_EFFECT),
+            integer("cluster-slot-migration-log-max-len", 1000, 0, LONG_MAX, NO_EFFECT),
+            integer("cluster-message-gossip-perc", 10, 1, 100, HIDDEN, NO_EFFECT),
+            integer("cluster-announce-client-port", 0, 0, 65535, NO_EFFECT),
+            integer("cluster-announce-client-tls-port", 0, 0, 65535, NO_EFFECT),
+            optionalText("cluster-announce-client-ipv4", NO_EFFECT),
+            optionalText("cluster-announce-client-ipv6", NO_EFFECT));
 
     private LaterDirectives() {}
 }

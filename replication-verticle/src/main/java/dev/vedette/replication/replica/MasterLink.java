@@ -382,7 +382,7 @@ final class MasterLink implements FullSync.Link {
     /** Starts the sync as a diskless load or through a file, according to repl-diskless-load. */
     private void startSync(String replid, long offset) {
         if (!"on-empty-db".equals(config.disklessLoad())) {
-            sync(replid, offset, "swapdb".equals(config.disklessLoad()));
+            sync(replid, offset, !"disabled".equals(config.disklessLoad()));
             return;
         }
         hold();

@@ -109,7 +109,9 @@ final class Commands {
                     new Outcome.Failed("ERR This Sentinel cannot save its configuration file (" + t.state.unsaved()
                             + ") and therefore cannot start a failover"));
         } else if (event.coordinated() && !FailoverSteps.isAvailable(master)) {
-            t.reply(event.requestId(), new Outcome.Failed("NOGOODPRIMARY A coordinated failover needs a reachable master"));
+            t.reply(
+                    event.requestId(),
+                    new Outcome.Failed("NOGOODPRIMARY A coordinated failover needs a reachable master"));
         } else if (Selection.best(t, master.with(master.failover().ordered())) == null) {
             t.reply(event.requestId(), new Outcome.Failed("NOGOODSLAVE No suitable replica to promote"));
         } else {

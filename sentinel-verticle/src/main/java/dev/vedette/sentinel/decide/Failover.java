@@ -40,8 +40,8 @@ public record Failover(
         @Nullable String blockedReasons) {
 
     /** No failover is in progress, and one may start immediately. */
-    public static final Failover NONE =
-            new Failover(State.NONE, 0, NEVER, NEVER, false, false, null, NEVER, 0, NEVER, HandOver.NOT_ASKED, false, null);
+    public static final Failover NONE = new Failover(
+            State.NONE, 0, NEVER, NEVER, false, false, null, NEVER, 0, NEVER, HandOver.NOT_ASKED, false, null);
 
     /** The status of the FAILOVER command, which a planned failover sends to a live master to avoid losing writes. */
     public enum HandOver {
@@ -91,7 +91,10 @@ public record Failover(
                 State.WAIT_START,
                 epoch,
                 nowMs,
-                nowMs, forced, false, null,
+                nowMs,
+                forced,
+                false,
+                null,
                 NEVER,
                 attempts,
                 NEVER,
@@ -150,7 +153,11 @@ public record Failover(
                 State.NONE,
                 epoch,
                 startedMs,
-                nowMs, false, false, null, nextMs,
+                nowMs,
+                false,
+                false,
+                null,
+                nextMs,
                 lost,
                 NEVER,
                 HandOver.NOT_ASKED,
@@ -172,6 +179,7 @@ public record Failover(
         long stateSinceMs;
         boolean forced;
         boolean coordinated;
+
         @Nullable
         Address promoted;
 
@@ -205,7 +213,10 @@ public record Failover(
                     state,
                     epoch,
                     startedMs,
-                    stateSinceMs, forced, coordinated, promoted,
+                    stateSinceMs,
+                    forced,
+                    coordinated,
+                    promoted,
                     notBeforeMs,
                     attempts,
                     orderedMs,

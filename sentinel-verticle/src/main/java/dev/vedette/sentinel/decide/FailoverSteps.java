@@ -50,7 +50,9 @@ final class FailoverSteps {
         Failover failover = master.failover();
         boolean late = t.at.since(failover.startedMs()) > Election.electionMs(t, master);
         Election.Tally tally = Election.tally(t, master);
-        boolean forcedWithoutMajority = failover.forced() && !failover.coordinated() && (tally == Election.Tally.LOST || t.at.since(failover.startedMs()) > FORCED_GRACE_MS);
+        boolean forcedWithoutMajority = failover.forced()
+                && !failover.coordinated()
+                && (tally == Election.Tally.LOST || t.at.since(failover.startedMs()) > FORCED_GRACE_MS);
         if (tally != Election.Tally.WON && !forcedWithoutMajority) {
             if (masterIsBack(master)) {
                 return masterIsBack(t, master);
@@ -130,7 +132,9 @@ final class FailoverSteps {
 
     /** Returns true if the master is connected, is up and still reports role:master. */
     static boolean isAvailable(Master master) {
-        return master.node().link().connected() && !master.node().health().down() && master.node().role() == Info.Role.MASTER;
+        return master.node().link().connected()
+                && !master.node().health().down()
+                && master.node().role() == Info.Role.MASTER;
     }
 
     private static Master askToHandOver(StepContext t, Master master, Replica chosen) {
@@ -151,7 +155,8 @@ final class FailoverSteps {
                 || master.failover().state() != State.WAIT_PROMOTION) {
             return;
         }
-        t.log("The master refused FAILOVER" + (master.failover().coordinated() ? ": " : ", falling back to SLAVEOF NO ONE: ") + event.reason());
+        t.log("The master refused FAILOVER"
+                + (master.failover().coordinated() ? ": " : ", falling back to SLAVEOF NO ONE: ") + event.reason());
         t.put(master.with(
                 master.failover().handingOver(Failover.HandOver.REFUSED).to(State.SEND_SLAVEOF_NOONE, t.now())));
     }

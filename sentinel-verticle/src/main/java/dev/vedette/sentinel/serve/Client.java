@@ -125,6 +125,11 @@ final class Client implements AclClient {
     }
 
     @Override
+    public int database() {
+        return 0;
+    }
+
+    @Override
     public boolean inTransaction() {
         return false;
     }
@@ -268,7 +273,8 @@ final class Client implements AclClient {
                 + (subscriptions() > 0 ? "P" : "N") + " db=0 sub=" + channels.size() + " psub=" + patterns.size()
                 + " ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl="
                 + outgoing.length() + " oll=0 omem=0 tot-mem=0 events=r cmd=" + lastCommand + " user=" + user.name()
-                + " redir=-1 resp=" + resp + " lib-name=" + library.getOrDefault("lib-name", "") + " lib-ver=" + library.getOrDefault("lib-ver", "");
+                + " redir=-1 resp=" + resp + " lib-name=" + library.getOrDefault("lib-name", "") + " lib-ver="
+                + library.getOrDefault("lib-ver", "");
     }
 
     static String text(@Nullable SocketAddress address) {

@@ -97,7 +97,9 @@ final class ConnectionFamily {
                             "    Describe connections.",
                             "REPLY (ON|OFF|SKIP)",
                             "    Enable or disable replies on this connection.",
-                            "SETINFO (LIB-NAME|LIB-VER) <text>", "    Record the name or version of this client's library.", "SETNAME <name>",
+                            "SETINFO (LIB-NAME|LIB-VER) <text>",
+                            "    Record the name or version of this client's library.",
+                            "SETNAME <name>",
                             "    Name this connection.")
                     .group("connection")
                     .acl(AclCategory.CONNECTION),
@@ -117,8 +119,9 @@ final class ConnectionFamily {
                     .runs(call -> call.answer(notHere("CLIENT PAUSE"))),
             about("reply", "Enables or disables replies on this connection.", "3.2.0", 3, ALWAYS)
                     .runs(ConnectionFamily::reply),
-            about("setinfo", "Records the name or version of the client's library.", "7.2.0", 4, ALWAYS).runs(ConnectionFamily::setInfo),
- about("setname", "Names this connection.", "2.6.9", 3, ALWAYS).runs(ConnectionFamily::setName),
+            about("setinfo", "Records the name or version of the client's library.", "7.2.0", 4, ALWAYS)
+                    .runs(ConnectionFamily::setInfo),
+            about("setname", "Names this connection.", "2.6.9", 3, ALWAYS).runs(ConnectionFamily::setName),
             about("tracking", "Enables or disables invalidation messages for client-side caching.", "6.0.0", -3, ALWAYS)
                     .runs(call -> call.answer(notHere("CLIENT TRACKING"))),
             about("trackinginfo", "Returns this connection's tracking settings.", "6.2.0", 2, ALWAYS)
@@ -264,7 +267,7 @@ final class ConnectionFamily {
     private static @Nullable String typeOf(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "normal", "pubsub" -> word.toLowerCase(Locale.ROOT);
- case "master", "primary" -> "master";
+            case "master", "primary" -> "master";
             case "slave", "replica" -> "replica";
             default -> null;
         };

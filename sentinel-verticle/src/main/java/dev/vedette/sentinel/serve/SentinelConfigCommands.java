@@ -80,7 +80,8 @@ final class SentinelConfigCommands {
             }
             Optional<SentinelSettings> changed = changed(settings, option, value);
             if (changed.isEmpty()) {
-                call.answer(ReplyValues.error("Invalid value '" + value + "' to SENTINEL CONFIG SET '" + call.word(i) + "'"));
+                call.answer(ReplyValues.error(
+                        "Invalid value '" + value + "' to SENTINEL CONFIG SET '" + call.word(i) + "'"));
                 return;
             }
             settings = changed.get();
@@ -99,15 +100,20 @@ final class SentinelConfigCommands {
             case "resolve-hostnames" -> Arguments.yesOrNo(value).map(settings::resolvingHostnames);
             case "announce-hostnames" -> Arguments.yesOrNo(value).map(settings::announcingHostnames);
             case "announce-ip" -> Optional.of(settings.announcingIp(value));
-            case "announce-port" -> Arguments.integer(value)
-                    .filter(port -> port >= 0 && port <= 65535)
-                    .map(port -> settings.announcingPort(port.intValue()));
-            case "sentinel-user" -> Optional.of(settings.loggingInAs(value.isEmpty() ? null : value, settings.sentinelPass()));
-            case "sentinel-pass" -> Optional.of(settings.loggingInAs(settings.sentinelUser(), value.isEmpty() ? null : value));
+            case "announce-port" ->
+                Arguments.integer(value)
+                        .filter(port -> port >= 0 && port <= 65535)
+                        .map(port -> settings.announcingPort(port.intValue()));
+            case "sentinel-user" ->
+                Optional.of(settings.loggingInAs(value.isEmpty() ? null : value, settings.sentinelPass()));
+            case "sentinel-pass" ->
+                Optional.of(settings.loggingInAs(settings.sentinelUser(), value.isEmpty() ? null : value));
             // An ordinary directive (loglevel), which is not among the settings.
-            default -> Optional.ofNullable(Directives.find(option))
-                    .filter(directive -> directive.readLine(List.of(value), directive.defaultValue()) instanceof ParsedValue.Accepted)
-                    .map(directive -> settings);
+            default ->
+                Optional.ofNullable(Directives.find(option))
+                        .filter(directive -> directive.readLine(List.of(value), directive.defaultValue())
+                                instanceof ParsedValue.Accepted)
+                        .map(directive -> settings);
         };
     }
 

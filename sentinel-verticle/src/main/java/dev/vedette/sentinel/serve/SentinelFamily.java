@@ -58,8 +58,10 @@ final class SentinelFamily {
                                 .runs(call -> StateMachineRequests.ask(access, call, Event.FlushConfig::new)),
                         about("get-master-addr-by-name", "Returns the address of a master.", 3)
                                 .runs(this::masterAddress),
-                        about("get-primary-addr-by-name", "Returns the address of a master.", 3).since("8.0.0").runs(this::masterAddress),
- help(),
+                        about("get-primary-addr-by-name", "Returns the address of a master.", 3)
+                                .since("8.0.0")
+                                .runs(this::masterAddress),
+                        help(),
                         about("info-cache", "Shows the last INFO of each data node.", -3)
                                 .runs(this::infoCache),
                         about(
@@ -67,8 +69,13 @@ final class SentinelFamily {
                                         "Reports whether a master is down, and optionally votes for a leader.",
                                         6)
                                 .runs(this::isMasterDown),
-                        about("is-primary-down-by-addr", "Reports whether a master is down, and optionally votes for a leader.", 6).since("8.0.0").runs(this::isMasterDown),
- about("master", "Describes a master.", 3).runs(this::master),
+                        about(
+                                        "is-primary-down-by-addr",
+                                        "Reports whether a master is down, and optionally votes for a leader.",
+                                        6)
+                                .since("8.0.0")
+                                .runs(this::isMasterDown),
+                        about("master", "Describes a master.", 3).runs(this::master),
                         about("masters", "Describes all masters.", 2).runs(this::masters),
                         about("monitor", "Starts monitoring a master.", 6).runs(this::monitor),
                         about("myid", "Returns the run ID of this sentinel.", 2)
@@ -76,9 +83,13 @@ final class SentinelFamily {
                                         ReplyValues.text(access.state().myId()))),
                         about("pending-scripts", "Lists running and queued scripts.", 2)
                                 .runs(this::pendingScripts),
-                        about("primaries", "Describes all masters.", 2).since("8.0.0").runs(this::masters),
- about("primary", "Describes a master.", 3).since("8.0.0").runs(this::master),
- about("remove", "Stops monitoring a master.", 3)
+                        about("primaries", "Describes all masters.", 2)
+                                .since("8.0.0")
+                                .runs(this::masters),
+                        about("primary", "Describes a master.", 3)
+                                .since("8.0.0")
+                                .runs(this::master),
+                        about("remove", "Stops monitoring a master.", 3)
                                 .runs(call -> StateMachineRequests.ask(
                                         access, call, (at, id) -> new Event.Remove(at, id, call.word(2)))),
                         about("replicas", "Describes the replicas of a master.", 3)
@@ -206,7 +217,8 @@ final class SentinelFamily {
         } else if (call.size() == 4 && !call.word(3).equalsIgnoreCase("coordinated")) {
             call.answer(ReplyValues.error("Unknown failover option specified"));
         } else {
-            StateMachineRequests.ask(access, call, (at, id) -> new Event.FailoverRequested(at, id, call.word(2), call.size() == 4));
+            StateMachineRequests.ask(
+                    access, call, (at, id) -> new Event.FailoverRequested(at, id, call.word(2), call.size() == 4));
         }
     }
 
@@ -302,11 +314,14 @@ final class SentinelFamily {
                         "6.2.0",
                         "CKQUORUM <master-name>",
                         "    Check whether enough sentinels are up to reach the quorum and authorize a failover.",
-                        "CONFIG SET <param> <value> [<param> <value> ...]", "    Set sentinel-wide options.", "CONFIG GET <param> [<param> ...]",
+                        "CONFIG SET <param> <value> [<param> <value> ...]",
+                        "    Set sentinel-wide options.",
+                        "CONFIG GET <param> [<param> ...]",
                         "    Show sentinel-wide options.",
                         "DEBUG [<param> <value> ...]",
                         "    Show all timers in milliseconds, or change some.",
-                        "FAILOVER <master-name> [COORDINATED]", "    Force a failover. With COORDINATED, a majority of sentinels and the master must take part.",
+                        "FAILOVER <master-name> [COORDINATED]",
+                        "    Force a failover. With COORDINATED, a majority of sentinels and the master must take part.",
                         "FLUSHCONFIG",
                         "    Rewrite the configuration file with the current state.",
                         "GET-MASTER-ADDR-BY-NAME <master-name>",
@@ -325,8 +340,9 @@ final class SentinelFamily {
                         "    Return the run ID of this sentinel.",
                         "PENDING-SCRIPTS",
                         "    List running and queued scripts.",
-                        "PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME, IS-PRIMARY-DOWN-BY-ADDR", "    The same as the subcommands that are spelled with MASTER.",
-"REMOVE <master-name>",
+                        "PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME, IS-PRIMARY-DOWN-BY-ADDR",
+                        "    The same as the subcommands that are spelled with MASTER.",
+                        "REMOVE <master-name>",
                         "    Stop monitoring a master.",
                         "REPLICAS <master-name>",
                         "    Describe the replicas of a master.",

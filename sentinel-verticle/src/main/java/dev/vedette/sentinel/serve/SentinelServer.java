@@ -20,6 +20,8 @@ import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespFormatException;
 import dev.vedette.wire.tls.Encryption;
+import dev.vedette.wire.tls.PeerNames;
+import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -185,22 +187,26 @@ public final class SentinelServer {
 
     private void accept(NetSocket socket, @Nullable Encryption with) {
         AcceptPause.watch(socket, log);
+        Client client = new Client(++lastClientId, new SocketOutlet(socket, log), acl.defaultUser(), access::nowMs);
         if (with != null) {
             SocketAddress peer = socket.remoteAddress();
-            with.accept(((NetSocketInternal) socket).channelHandlerContext().channel())
-                    .addListener(handshake -> {
-                        if (!handshake.isSuccess()) {
-                            // A port probe closes without a handshake, which is not worth a warning.
-                            log.log(
-                                    handshake.cause() instanceof ClosedChannelException ? Level.DEBUG : Level.WARNING,
-                                    "Error accepting a client connection: " + Encryption.reason(handshake.cause())
-                                            + " (addr=" + peer + ")");
-                            SocketOutlet.abort(socket);
-                        }
-                    });
+            Channel channel =
+                    ((NetSocketInternal) socket).channelHandlerContext().channel();
+            with.accept(channel).addListener(handshake -> {
+                if (handshake.isSuccess()) {
+                    acl.loginByCertificate(
+                            client, PeerNames.of(channel, access.config().show("tls-auth-clients-user")));
+                } else {
+                    // A port probe closes without a handshake, which is not worth a warning.
+                    log.log(
+                            handshake.cause() instanceof ClosedChannelException ? Level.DEBUG : Level.WARNING,
+                            "Error accepting a client connection: " + Encryption.reason(handshake.cause()) + " (addr="
+                                    + peer + ")");
+                    SocketOutlet.abort(socket);
+                }
+            });
         }
         counters.connections++;
-        Client client = new Client(++lastClientId, new SocketOutlet(socket, log), acl.defaultUser(), access::nowMs);
         if (closed || context.clients().size() >= access.config().maxClients()) {
             counters.rejectedConnections++;
             client.push(new Reply.Error("ERR max number of clients reached"));
@@ -314,7 +320,7 @@ public final class SentinelServer {
         if (!client.isAuthenticated() && !command.has(CommandFlag.NO_AUTH)) {
             return Errors.NOAUTH;
         }
-        Denial denial = client.user().check(command, args);
+        Denial denial = client.user().check(command, args, client.database());
         if (denial != null) {
             return acl.deny(client, denial, Denial.Origin.CLIENT);
         }

@@ -2,6 +2,7 @@ package dev.vedette.sentinel.serve;
 
 import dev.vedette.acl.Acl;
 import dev.vedette.acl.AclHost;
+import dev.vedette.acl.DenialCounts;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.sentinel.config.SentinelConfig;
 import java.lang.System.Logger;
@@ -16,6 +17,7 @@ final class ServerContext {
 
     /** The counters for INFO stats. */
     static final class Counters {
+        final DenialCounts denials = new DenialCounts();
         long connections;
         long rejectedConnections;
         long commands;
@@ -29,10 +31,10 @@ final class ServerContext {
     private final Acl acl;
 
     ServerContext(SentinelConfig config, Logger log) {
-        this.acl = new Acl(table, new Host(config, clients.values()), log);
+        this.acl = new Acl(table, new Host(config, clients.values(), counters.denials), log);
     }
 
-    private record Host(SentinelConfig config, Collection<Client> connected) implements AclHost {
+    private record Host(SentinelConfig config, Collection<Client> connected, DenialCounts denials) implements AclHost {
         @Override
         public Collection<Client> clients() {
             return List.copyOf(connected);

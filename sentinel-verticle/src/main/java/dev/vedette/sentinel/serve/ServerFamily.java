@@ -219,6 +219,7 @@ final class ServerFamily {
         line(text, "pubsub_channels", channels.size());
         line(text, "pubsub_patterns", patterns.size());
         line(text, "total_error_replies", counters.errorReplies);
+        counters.denials.report((field, count) -> line(text, field, count));
     }
 
     /** Appends the CPU times of this process and its finished scripts, read from /proc. */

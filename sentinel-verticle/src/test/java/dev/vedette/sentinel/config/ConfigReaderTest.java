@@ -95,7 +95,7 @@ class ConfigReaderTest {
             port 70000                               | argument must be between 0 and 65535 inclusive
             port 1 2                                 | wrong number of arguments
             daemonize maybe                          | argument must be 'yes' or 'no'
-            loglevel loud                            | argument(s) must be one of the following: debug, verbose, notice, warning
+            loglevel loud                            | argument(s) must be one of the following: debug, verbose, notice, warning, nothing
             repl-backlog-size 1xb                    | argument must be a memory value
             dir /no/such/place                       | No such file or directory
             requirepass "a                           | Unbalanced quotes in configuration line

@@ -350,7 +350,7 @@ final class Chaos {
             case 16 -> {
                 SimSentinel sentinel = sentinel();
                 world.say("operator", "SENTINEL FAILOVER at " + sentinel.name());
-                sentinel.feed(m -> new Event.FailoverRequested(m, 1, groups.getFirst(), world.now() % 2 == 0));
+                sentinel.feed(m -> new Event.FailoverRequested(m, 1, groups.getFirst()));
             }
             case 17 -> {
                 SimNode master = node();

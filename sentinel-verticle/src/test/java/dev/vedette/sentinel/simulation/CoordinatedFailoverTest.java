@@ -60,7 +60,8 @@ class CoordinatedFailoverTest {
     void isRefusedIfTheMasterIsUnreachable() {
         cluster.node(6379).crash();
         cluster.run(500);
-        assertEquals(new Effect.Outcome.Failed("NOGOODPRIMARY A coordinated failover needs a reachable master"), request());
+        assertEquals(
+                new Effect.Outcome.Failed("NOGOODPRIMARY A coordinated failover needs a reachable master"), request());
     }
 
     @Test

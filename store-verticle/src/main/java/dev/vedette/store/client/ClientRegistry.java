@@ -1,5 +1,6 @@
 package dev.vedette.store.client;
 
+import dev.vedette.acl.DenialCounts;
 import dev.vedette.store.session.Session;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -8,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** All sessions by client ID, in connection order. */
 public final class ClientRegistry {
+
+    /** How often clients were denied access. */
+    public final DenialCounts denials = new DenialCounts();
 
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
     private long lastId;

@@ -25,7 +25,7 @@ public interface AccessControl {
     boolean readsAllKeys(Session session, Command command, Args args);
 
     /**
-     * Checks a command called by the client's script.
+     * Checks a command called by a script. {@code session} is the script's own, which has its own selected database.
      *
      * @return the error reply without the leading minus, or null if the command is allowed
      */

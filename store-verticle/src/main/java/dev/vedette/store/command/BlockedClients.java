@@ -53,6 +53,7 @@ public final class BlockedClients {
     private final KeyWaits keyWaits;
     private final Pauses pauses;
     private final CommandTable<Command> commands;
+    private final AccessControl accessControl;
     private final CommandRunner runner;
     private final CommandRecorder recorder;
     private final Scripts scripts;
@@ -70,6 +71,7 @@ public final class BlockedClients {
             Dataset dataset,
             ClientState clients,
             CommandTable<Command> commands,
+            AccessControl accessControl,
             CommandRunner runner,
             CommandRecorder recorder,
             Scripts scripts) {
@@ -78,6 +80,7 @@ public final class BlockedClients {
         this.keyWaits = clients.keyWaits;
         this.pauses = clients.pauses;
         this.commands = commands;
+        this.accessControl = accessControl;
         this.runner = runner;
         this.recorder = recorder;
         this.scripts = scripts;
@@ -321,6 +324,16 @@ public final class BlockedClients {
     }
 
     private boolean serve(Session session, Command command, Args args, Attempt attempt, WatchedKey place) {
+        // The user's rules may have changed while the client was blocked.
+        String refusal = accessControl.refusal(session, command, args, false);
+        if (refusal != null) {
+            // As in Redis, the command counts as rejected instead of as a call.
+            command.stats.calls = Math.max(0, command.stats.calls - 1);
+            command.stats.rejected++;
+            recorder.replyError(session, refusal);
+            endWait(session);
+            return true;
+        }
         int selected = session.database;
         session.database = place.database();
         long errors = session.replies().errors();

@@ -16,6 +16,7 @@ import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.memory.MemoryHeadroom;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,9 @@ public final class Call extends Request {
         this.changes = 0;
         this.prefetchedTo = 0;
         propagation.reset();
+        if ((settings.notifyBits & NotifyClass.OVERWRITES) != 0) {
+            dataset.keyChanges.overwrites.beforeCommand(dataset.keyspace, session.database, command, args);
+        }
     }
 
     /** Completes the call: counts its changes, propagates it, and stores the collections that it opened. */
@@ -433,6 +437,22 @@ public final class Call extends Request {
     /** Like {@link #notifyOnly(int, NotifyClass, String)}, for a key given as bytes. */
     public void notifyOnly(byte[] key, NotifyClass notifyClass, String event) {
         dataset.keyChanges.publish(notifyClass, event, key, database.number());
+    }
+
+    /** Returns whether {@link #notifyFields} can have an effect, so that callers can skip collecting the fields. */
+    public boolean notifiesFields() {
+        return (settings.notifyBits & NotifyClass.SUBKEYS) != 0;
+    }
+
+    /** Publishes a keyspace event for field arguments of the hash at argument 1. */
+    public void notifyFields(String event, int... fields) {
+        if (notifiesFields()) {
+            dataset.keyChanges.publishFields(
+                    event,
+                    args.bytes(1),
+                    database.number(),
+                    Arrays.stream(fields).mapToObj(args::bytes).toList());
+        }
     }
 
     /** Deletes a key argument and publishes the "del" event if its collection has become empty. */

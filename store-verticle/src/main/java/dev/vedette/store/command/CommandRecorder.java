@@ -55,13 +55,13 @@ public final class CommandRecorder {
     /** Called after the handler returns, even if it blocked the client. */
     void ran(Session session, Command command, Args args, long nanos) {
         command.stats.calls++;
-        command.stats.microseconds += nanos / 1000;
         stats.commandsProcessed++;
         (session.caller == null ? session : session.caller).traffic.commands++;
         if (!monitors.isEmpty() && !command.has(CommandFlag.ADMIN) && !command.has(CommandFlag.SKIP_MONITOR)) {
             feedMonitors(session, command, args);
         }
         if (session.waiting == null) {
+            command.stats.microseconds += nanos / 1000;
             recordDuration(session, command, args, nanos);
         }
     }

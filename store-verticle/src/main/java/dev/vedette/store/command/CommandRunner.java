@@ -291,8 +291,8 @@ public final class CommandRunner {
             mode = importExpiryMode(session.caller == null ? session : session.caller, command);
         }
         dataset.keyspace.setExpiryMode(mode);
-        dataset.keyspace.setCountingUses(
-                !session.options.noTouch || command.name().equals("touch"));
+        dataset.keyspace.setCountingUses(!instance.settings.lrm
+                && (!session.options.noTouch || command.name().equals("touch")));
     }
 
     /** Another client's write still deletes an expired key first, or replicas would apply it to the old value. */

@@ -67,7 +67,8 @@ public final class Dispatcher {
         admission = new Admission(instance, clients, stats, accessControl, checks);
         runner = new CommandRunner(
                 instance, dataset, clients, memory, commands, accessControl, checks, recorder, this::newCall);
-        blocked = new BlockedClients(instance.clock, dataset, clients, commands, runner, recorder, scripts);
+        blocked = new BlockedClients(
+                instance.clock, dataset, clients, commands, accessControl, runner, recorder, scripts);
     }
 
     private Call newCall(Session session) {

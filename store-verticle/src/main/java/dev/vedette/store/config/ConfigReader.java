@@ -104,7 +104,7 @@ final class ConfigReader {
             config.addUserLine(line);
         } else if (name.equals("loadmodule") && words.size() >= 2) {
             config.addModuleLine(line);
-        } else if (name.indexOf('.') >= 0) {
+        } else if (Directives.isModuleSetting(name)) {
             if (words.size() < 2) {
                 throw line.refuse("Module config specified without value");
             }

@@ -127,7 +127,7 @@ public final class ConfigRewriter {
         List<String> words = Words.split(line);
         String name = words == null || words.isEmpty() ? "" : ByteText.lower(words.getFirst());
         Directive directive = Directives.find(name);
-        if (directive == null && !OTHER.contains(name)) {
+        if (directive == null && !OTHER.contains(name) && !Directives.isModuleSetting(name)) {
             lines.add("# ??? " + line);
             return;
         }

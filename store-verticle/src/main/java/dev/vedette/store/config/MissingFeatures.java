@@ -23,7 +23,7 @@ public final class MissingFeatures {
 
     private static final String NO_AFFINITY =
             "CPU affinity is not supported: start the server with taskset, or set CPUAffinity= in its systemd unit";
-    private static final String NO_LOG_FORMAT = "only Redis 7.0's log format is supported";
+    private static final String NO_MPTCP = "Multipath TCP is not supported: connections use plain TCP";
 
     /** Directives that prevent startup, because ignoring them would risk data loss or weaken security. */
     private static final Map<String, String> FATAL =
@@ -33,15 +33,30 @@ public final class MissingFeatures {
      * Directives that cause a warning when set to a non-default value, each with the actual behavior and the remedy.
      */
     private static final Map<String, String> WARNINGS = inOrder(
-            "server_cpulist", NO_AFFINITY,
-            "bio_cpulist", NO_AFFINITY,
-            "bgsave_cpulist", NO_AFFINITY,
-            "aof_rewrite_cpulist", NO_AFFINITY,
-            "socket-mark-id", "socket marking is not supported: mark packets in the firewall by port, user or cgroup",
-            "log-format", NO_LOG_FORMAT,
-            "log-timestamp-format", NO_LOG_FORMAT,
-            "rdb-version-check", "RDB files of unknown versions are rejected: save the file with an older server",
-            "rdma-port", "RDMA is not supported: connect clients to the TCP port");
+            "server_cpulist",
+            NO_AFFINITY,
+            "bio_cpulist",
+            NO_AFFINITY,
+            "bgsave_cpulist",
+            NO_AFFINITY,
+            "aof_rewrite_cpulist",
+            NO_AFFINITY,
+            "socket-mark-id",
+            "socket marking is not supported: mark packets in the firewall by port, user or cgroup",
+            "mptcp",
+            NO_MPTCP,
+            "repl-mptcp",
+            NO_MPTCP,
+            "hash-seed",
+            "SCAN cursors are valid only on the server that returned them: restart a scan after a failover",
+            "hide-user-data-from-log",
+            "errors about loading or replicating a key still name it: restrict access to the log",
+            "aof-load-corrupt-tail-max-size",
+            "a corrupt AOF is never truncated automatically: it stops startup until it is repaired",
+            "rdb-version-check",
+            "RDB files of unknown versions are rejected: save the file with an older server",
+            "rdma-port",
+            "RDMA is not supported: connect clients to the TCP port");
 
     private MissingFeatures() {}
 
@@ -59,11 +74,22 @@ public final class MissingFeatures {
         FATAL.forEach((name, instead) -> check(config, name, instead, true, findings));
         WARNINGS.forEach((name, instead) -> check(config, name, instead, false, findings));
         for (ConfigLine line : config.moduleLines()) {
+            if (!line.words().getFirst().equals("loadmodule")) {
+                continue; // a setting of a module
+            }
             findings.add(new Finding(
                     false,
                     "Module " + line.words().get(1)
                             + " was not loaded because modules are not supported. Its commands are"
                             + " unavailable; its data is kept, saved and replicated unchanged"));
+        }
+        for (String name : List.of("shutdown-on-sigterm", "shutdown-on-sigint")) {
+            if (config.getString(name).contains("failover")) {
+                findings.add(new Finding(
+                        false,
+                        name + " includes failover, which as in Valkey applies only to cluster mode:"
+                                + " run SENTINEL FAILOVER before stopping a master"));
+            }
         }
         Path directory = config.getPath("appenddirname");
         if (!config.getBool("appendonly") && hasFiles(directory)) {

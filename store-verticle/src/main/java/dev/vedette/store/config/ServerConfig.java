@@ -10,6 +10,7 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -277,12 +278,11 @@ public final class ServerConfig {
             if (directive.is(Trait.HIDDEN)) {
                 continue;
             }
-            if (Glob.matches(pattern, directive.name(), true)) {
-                found.computeIfAbsent(directive.name(), name -> show(directive));
-            }
-            String alias = directive.alias();
-            if (alias != null && Glob.matches(pattern, alias, true)) {
-                found.computeIfAbsent(alias, name -> show(directive));
+            String laterName = directive.is(Trait.IMMUTABLE) ? null : directive.laterName();
+            for (String name : Arrays.asList(directive.name(), directive.alias(), laterName)) {
+                if (name != null && Glob.matches(pattern, name, true)) {
+                    found.putIfAbsent(name, show(directive));
+                }
             }
         }
     }

@@ -205,7 +205,9 @@ final class Clients {
                 if (handshake.cause() instanceof NotSslRecordException) {
                     ReplicaSocket.hangUp(socket); // a plaintext client would otherwise wait for a reply
                 }
-                if (!handshake.isSuccess()) {
+                if (handshake.isSuccess()) {
+                    users.loginByCertificate(session, channel);
+                } else {
                     notEncrypted(remote, handshake.cause());
                 }
             });

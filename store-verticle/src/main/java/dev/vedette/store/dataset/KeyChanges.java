@@ -27,6 +27,8 @@ public final class KeyChanges implements KeyspaceListener {
     private static final byte[] HDEL = "HDEL".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
+    public final OverwriteEvents overwrites = new OverwriteEvents();
+
     private final Watches watches;
     private final KeyWaits keyWaits;
     private final Tracking tracking;
@@ -54,6 +56,21 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Publishes a keyspace event if notify-keyspace-events enables its class. */
     public void publish(NotifyClass notifyClass, String event, byte[] key, int database) {
+        if ((settings.notifyBits & NotifyClass.OVERWRITES) == 0) {
+            send(notifyClass, event, key, database);
+        } else {
+            overwrites.publish(notifyClass, event, key, database, (kind, name) -> send(kind, name, key, database));
+        }
+    }
+
+    /** Publishes an event for fields of a hash if notify-keyspace-events enables it. */
+    public void publishFields(String event, byte[] key, int database, List<byte[]> fields) {
+        if ((settings.notifyBits & NotifyClass.HASH.bit()) != 0 && (settings.notifyBits & NotifyClass.SUBKEYS) != 0) {
+            FieldEvents.publish(pubSub, settings.notifyBits, event, key, database, fields);
+        }
+    }
+
+    private void send(NotifyClass notifyClass, String event, byte[] key, int database) {
         int bits = settings.notifyBits;
         if ((bits & notifyClass.bit()) == 0) {
             return;
@@ -71,6 +88,9 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Notifies WATCH, blocked clients and client tracking that a key was modified or deleted. */
     public void touched(Database database, byte[] key) {
+        if (settings.lrm) {
+            database.markModified(key);
+        }
         touched(database, key, true);
     }
 
@@ -86,7 +106,7 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** The same for a key argument. Does not allocate unless a client may need the notification. */
     public void touched(Database database, Args args, int arg) {
-        if (tracking.isActive() || keyWaits.hasWaitsThatFailOnDelete()) {
+        if (settings.lrm || tracking.isActive() || keyWaits.hasWaitsThatFailOnDelete()) {
             touched(database, args.bytes(arg));
         } else {
             watches.touched(database, args, arg);
@@ -152,6 +172,7 @@ public final class KeyChanges implements KeyspaceListener {
             changes.add(database.number(), words);
         }
         publish(NotifyClass.HASH, "hexpired", key, database.number());
+        publishFields("hexpired", key, database.number(), parts);
         if (emptied) {
             publish(NotifyClass.GENERIC, "del", key, database.number());
         }

@@ -34,6 +34,10 @@ public final class Settings {
 
     public String maxMemoryPolicy = "noeviction";
     public EvictionPolicy evictionPolicy = EvictionPolicy.NOEVICTION;
+
+    /** Whether only modifications refresh a key's idle time (the LRM policies). */
+    public boolean lrm;
+
     public int maxMemorySamples;
     /** From 0 to 100. Controls how long eviction may delay a command. */
     public int evictionTenacity;
@@ -149,6 +153,7 @@ public final class Settings {
         maxMemorySamples = clamped("maxmemory-samples");
         evictionTenacity = clamped("maxmemory-eviction-tenacity");
         keyspace.tuneLfu(clamped("lfu-log-factor"), clamped("lfu-decay-time"));
+        lrm = maxMemoryPolicy.endsWith("-lrm");
         keyspace.setLfu(evictionPolicy.isLfu());
     }
 

@@ -650,4 +650,9 @@ public final class Database {
     public boolean expireDue(long deadlineNanos) {
         return content.expiryCycle.run(this, deadlineNanos);
     }
+
+    /** Resets the idle time of a key, if it exists. Under the LRM policies, lookups do not. */
+    public void markModified(byte[] key) {
+        setAccess(key, 0, key.length, Access.fresh(keyspace.nowMillis(), false));
+    }
 }

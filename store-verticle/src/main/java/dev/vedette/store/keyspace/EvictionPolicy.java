@@ -6,9 +6,11 @@ import java.util.Locale;
 public enum EvictionPolicy {
     NOEVICTION(Order.NONE, false),
     ALLKEYS_LRU(Order.IDLE, false),
+    ALLKEYS_LRM(Order.IDLE, false),
     ALLKEYS_LFU(Order.FREQUENCY, false),
     ALLKEYS_RANDOM(Order.RANDOM, false),
     VOLATILE_LRU(Order.IDLE, true),
+    VOLATILE_LRM(Order.IDLE, true),
     VOLATILE_LFU(Order.FREQUENCY, true),
     VOLATILE_RANDOM(Order.RANDOM, true),
     VOLATILE_TTL(Order.TTL, true);

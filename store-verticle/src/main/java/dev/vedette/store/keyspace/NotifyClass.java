@@ -17,7 +17,23 @@ public enum NotifyClass {
     /** Not included in the alias {@code A}. */
     KEY_MISS('m'),
     /** Not included in the alias {@code A}. */
-    NEW('n');
+    NEW('n'),
+    OVERWRITTEN('o'),
+    TYPE_CHANGED('c'),
+    /** Events of arrays. They never occur, because arrays cannot be modified here. */
+    ARRAY('a'),
+    /** This and the next three select the channels for events of hash fields. */
+    SUBKEYSPACE('S'),
+    SUBKEYEVENT('T'),
+    SUBKEYSPACE_ITEM('I'),
+    SUBKEYSPACE_EVENT('V');
+
+    /** The bits of the classes that report a replaced value. */
+    public static final int OVERWRITES = OVERWRITTEN.bit() | TYPE_CHANGED.bit();
+
+    /** The bits of the channels for events of hash fields. */
+    public static final int SUBKEYS =
+            SUBKEYSPACE.bit() | SUBKEYEVENT.bit() | SUBKEYSPACE_ITEM.bit() | SUBKEYSPACE_EVENT.bit();
 
     private final char letter;
 

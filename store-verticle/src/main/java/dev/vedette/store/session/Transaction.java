@@ -12,6 +12,7 @@ public final class Transaction {
     private long commonFlags = -1;
     private long heldBytes;
     private boolean aborted;
+    private int selected = -1;
 
     /** Queues a command. If EXEC is certain to fail, only the flags are kept. */
     public void add(Args args, long flags, boolean watchBroken) {
@@ -26,6 +27,16 @@ public final class Transaction {
     /** Records that a command was rejected, so that EXEC fails with EXECABORT. */
     public void abort() {
         aborted = true;
+    }
+
+    /** Records a queued SELECT, so that the ACL checks of later commands use its database. */
+    public void select(int database) {
+        selected = database;
+    }
+
+    /** Returns the database in which the next queued command will run. */
+    public int database(int selectedBeforeMulti) {
+        return selected < 0 ? selectedBeforeMulti : selected;
     }
 
     public boolean isAborted() {

@@ -127,6 +127,11 @@ public final class FullSync {
     }
 
     private DumpLoader.Load stream(RdbSource source, ToStore.LoadSnapshot request, Answer answer) {
+        if (instance.config.getString("repl-diskless-load").startsWith("flush")) {
+            stopSaving();
+            appendOnly.suspend();
+            flushOldData();
+        }
         boolean sameHistory = request.replid().equals(dataset.replication.replid());
         boolean served =
                 sameHistory && instance.config.getString("repl-diskless-load").equals("swapdb");
@@ -145,6 +150,10 @@ public final class FullSync {
         stopSaving();
         appendOnly.suspend();
         file.checked();
+        flushOldData();
+    }
+
+    private void flushOldData() {
         if (dataset.keyspace.size() > 0) {
             log("MASTER <-> REPLICA sync: Flushing old data");
             log(LOADING);

@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +66,15 @@ class ServerConfigTest {
         assertEquals("redis", actual.remove("dump-payload-format"));
         assertEquals("no", actual.remove("aof-recover-tail"));
         assertEquals("yes", actual.remove("warm-up"));
+        // PeerConfigurationTest checks the directives of newer servers.
+        Set<String> newer = new TreeSet<>(actual.keySet());
+        newer.removeAll(expected.keySet());
+        actual.keySet().removeAll(newer);
+        for (String peer : List.of("redis8", "valkey9")) {
+            Files.readAllLines(Path.of("src", "test", "resources", "peers", peer, "directives.txt"))
+                    .forEach(line -> newer.remove(line.split("\t", -1)[0]));
+        }
+        assertEquals(Set.of(), newer);
         assertEquals(expected, actual);
     }
 
@@ -122,7 +133,7 @@ class ServerConfigTest {
         assertTrue(refusal("maxmemory-clients 101%").endsWith("percentage argument must be less or equal to 100\n"));
         assertTrue(refusal("appendonly maybe").endsWith("argument must be 'yes' or 'no'\n"));
         assertTrue(refusal("loglevel loud")
-                .endsWith("argument(s) must be one of the following: debug, verbose, notice, warning\n"));
+                .endsWith("argument(s) must be one of the following: debug, verbose, notice, warning, nothing\n"));
         assertTrue(refusal("save 60").endsWith("Invalid save parameters\n"));
         assertTrue(refusal("dir " + directory + "/none").endsWith("No such file or directory\n"));
         assertTrue(refusal("sentinel monitor m 127.0.0.1 1 1")
@@ -258,7 +269,7 @@ class ServerConfigTest {
         assertNull(config.set(List.of("notify-keyspace-events", "Elg$n"), true, false));
         assertEquals("g$lnE", config.show("notify-keyspace-events"));
         assertTrue(String.valueOf(config.set(List.of("notify-keyspace-events", "q"), true, false))
-                .endsWith("Invalid event class character. Use 'Ag$lshzxeKEtmdn'."));
+                .endsWith("Invalid event class character. Use 'Ag$lshzxeKEtmdnocaSTIV'."));
     }
 
     @Test

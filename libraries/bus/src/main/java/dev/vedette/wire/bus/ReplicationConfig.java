@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param disklessSync repl-diskless-sync
  * @param disklessSyncDelaySeconds repl-diskless-sync-delay
  * @param disklessSyncMaxReplicas repl-diskless-sync-max-replicas; 0 means no limit
- * @param disklessLoad repl-diskless-load: disabled, on-empty-db or swapdb
+ * @param disklessLoad repl-diskless-load: disabled, on-empty-db, swapdb, flushdb or flush-before-load
  * @param refuseEmptyMaster replica-refuse-empty-master
  * @param disableTcpNodelay repl-disable-tcp-nodelay
  * @param replicaBufferHardBytes the hard client-output-buffer-limit for replicas; 0 means no limit

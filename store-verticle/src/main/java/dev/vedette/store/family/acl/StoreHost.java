@@ -2,6 +2,7 @@ package dev.vedette.store.family.acl;
 
 import dev.vedette.acl.AclClient;
 import dev.vedette.acl.AclHost;
+import dev.vedette.acl.DenialCounts;
 import dev.vedette.acl.User;
 import dev.vedette.store.client.ClientLine;
 import dev.vedette.store.client.ClientRegistry;
@@ -54,6 +55,11 @@ final class StoreHost implements AclHost {
     }
 
     @Override
+    public DenialCounts denials() {
+        return clients.denials;
+    }
+
+    @Override
     public Path resolve(String path) {
         return config.resolve(path);
     }
@@ -74,6 +80,11 @@ final class StoreHost implements AclHost {
         @Override
         public boolean isAuthenticated() {
             return session.authenticated;
+        }
+
+        @Override
+        public int database() {
+            return session.database;
         }
 
         @Override

@@ -18,9 +18,13 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.session.Session;
+import dev.vedette.store.session.Transaction;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.tls.PeerNames;
+import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the store's sessions, configuration and dispatcher to the ACL engine. */
@@ -91,6 +95,11 @@ public final class Users implements AccessControl {
         session.authenticated = !loginRequired();
     }
 
+    /** Authenticates a new TLS client by its certificate, if tls-auth-clients-user is set. */
+    public void loginByCertificate(Session session, Channel channel) {
+        acl.loginByCertificate(client(session), PeerNames.of(channel, config.getString("tls-auth-clients-user")));
+    }
+
     @Override
     public boolean loginRequired() {
         return acl.defaultUser().requiresLogin();
@@ -113,7 +122,15 @@ public final class Users implements AccessControl {
 
     @Override
     public @Nullable String refusal(Session session, Command command, Args args, boolean queued) {
-        Denial denial = check(session, command, args);
+        User user = session.account;
+        if (user == null || user.isUnrestricted()) {
+            return null;
+        }
+        Transaction queue = queued ? null : session.transaction;
+        Denial denial = user.check(command, args, queue == null ? session.database : queue.database(session.database));
+        if (denial == null && queue != null && command.name().equals("select") && isDatabase(args, 1)) {
+            queue.select((int) args.integer(1));
+        }
         return denial == null
                 ? null
                 : acl.deny(client(session), denial, queued ? Denial.Origin.EXEC : Denial.Origin.CLIENT);
@@ -122,7 +139,9 @@ public final class Users implements AccessControl {
     @Override
     public @Nullable String scriptRefusal(Session session, Command command, Args args) {
         Denial denial = check(session, command, args);
-        return denial == null ? null : acl.deny(client(session), denial, Denial.Origin.SCRIPT);
+        return denial == null
+                ? null
+                : acl.deny(client(Objects.requireNonNull(session.caller)), denial, Denial.Origin.SCRIPT);
     }
 
     @Override
@@ -130,14 +149,18 @@ public final class Users implements AccessControl {
         return check(session, command, args) == null;
     }
 
+    private boolean isDatabase(Args args, int arg) {
+        return args.isInteger(arg) && args.integer(arg) >= 0 && args.integer(arg) < config.getLong("databases");
+    }
+
     private static @Nullable Denial check(Session session, Command command, Args args) {
         User user = session.account;
-        return user == null || user.isUnrestricted() ? null : user.check(command, args);
+        return user == null || user.isUnrestricted() ? null : user.check(command, args, session.database);
     }
 
     @Override
     public boolean readsAllKeys(Session session, Command command, Args args) {
         User user = session.account;
-        return user == null || user.isUnrestricted() || user.readsAllKeys(command, args);
+        return user == null || user.isUnrestricted() || user.readsAllKeys(command, args, session.database);
     }
 }

@@ -12,6 +12,7 @@ import static dev.vedette.store.command.Command.command;
 import dev.vedette.acl.Login;
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
+import dev.vedette.commands.DatabaseUse;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
@@ -95,6 +96,7 @@ public final class ConnectionCommands {
                         .arity(2)
                         .flags(LOADING, STALE, FAST)
                         .acl(AclCategory.CONNECTION)
+                        .databases(DatabaseUse.at(1))
                         .runs(ConnectionCommands::select));
     }
 

@@ -20,6 +20,7 @@ import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.HashValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -193,6 +194,7 @@ public final class FieldExpiryCommands {
         Args args = call.args();
         call.db().scheduleFieldExpiry(args.array(1), args.offset(1), args.length(1));
         call.modified(1, NotifyClass.HASH, "hexpire");
+        call.notifyFields("hexpire", fields);
         call.propagation().begin(5 + fields.length);
         call.propagation().arg(HPEXPIREAT);
         call.propagation().copyArg(1);
@@ -202,6 +204,7 @@ public final class FieldExpiryCommands {
 
     private static void reportDeleted(Call call, HashValue hash, int[] fields) {
         call.modified(1, NotifyClass.HASH, "hdel");
+        call.notifyFields("hdel", fields);
         call.propagation().begin(2 + fields.length);
         call.propagation().arg(HDEL);
         call.propagation().copyArg(1);
@@ -255,7 +258,7 @@ public final class FieldExpiryCommands {
         }
         Args args = call.args();
         call.out().array(args.count() - from);
-        boolean changed = false;
+        BitSet changed = new BitSet();
         for (int i = from; i < args.count(); i++) {
             if (hash == null || !contains(args, hash, i)) {
                 call.out().integer(NO_FIELD);
@@ -264,11 +267,12 @@ public final class FieldExpiryCommands {
             } else {
                 setExpireAt(args, hash, i, -1);
                 call.out().integer(DONE);
-                changed = true;
+                changed.set(i);
             }
         }
-        if (changed) {
+        if (!changed.isEmpty()) {
             call.modified(1, NotifyClass.HASH, "hpersist");
+            call.notifyFields("hpersist", changed.stream().toArray());
         }
     }
 
@@ -332,6 +336,7 @@ public final class FieldExpiryCommands {
                 setExpireAt(args, hash, field, -1);
             }
             call.modified(1, NotifyClass.HASH, "hpersist");
+            call.notifyFields("hpersist", kept);
             call.propagation().begin(4 + kept.length);
             call.propagation().arg(HPERSIST);
             call.propagation().copyArg(1);
@@ -387,6 +392,7 @@ public final class FieldExpiryCommands {
         Arrays.setAll(fields, pair -> options.from + 2 * pair);
         boolean due = options.timed() && call.isDue(options.expireAt);
         call.modified(1, NotifyClass.HASH, "hset");
+        call.notifyFields("hset", fields);
         if (due) {
             for (int field : fields) {
                 hash.remove(args.array(field), args.offset(field), args.length(field));
@@ -400,6 +406,7 @@ public final class FieldExpiryCommands {
             }
             call.db().scheduleFieldExpiry(args.array(1), args.offset(1), args.length(1));
             call.notifyOnly(1, NotifyClass.HASH, "hexpire");
+            call.notifyFields("hexpire", fields);
         }
         propagateSet(call, options, keepsTtl);
     }

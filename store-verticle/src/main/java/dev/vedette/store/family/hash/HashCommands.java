@@ -23,7 +23,9 @@ import dev.vedette.store.session.Replies;
 import dev.vedette.syntax.Decimals;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Hash commands. HRANDFIELD is implemented in {@link RandomFields}. */
@@ -245,9 +247,15 @@ public final class HashCommands {
         }
     }
 
+    /** Reports that the fields of the command's field-value pairs were set. */
     private static void changed(Call call, long fields, String event) {
         call.addChanges(fields - 1);
         call.modified(1, NotifyClass.HASH, event);
+        if (call.notifiesFields()) {
+            call.notifyFields(
+                    event,
+                    IntStream.iterate(2, i -> i < call.argc(), i -> i + 2).toArray());
+        }
     }
 
     // ------------------------------------------------------------------ numbers
@@ -483,13 +491,21 @@ public final class HashCommands {
         long removed = 0;
         if (hash != null) {
             Args args = call.args();
+            BitSet fields = call.notifiesFields() ? new BitSet() : null;
             for (int i = 2; i < args.count(); i++) {
                 if (hash.remove(args.array(i), args.offset(i), args.length(i))) {
                     removed++;
+                    if (fields != null) {
+                        fields.set(i);
+                    }
                 }
             }
             if (removed > 0) {
-                changed(call, removed, "hdel");
+                call.addChanges(removed - 1);
+                call.modified(1, NotifyClass.HASH, "hdel");
+                if (fields != null) {
+                    call.notifyFields("hdel", fields.stream().toArray());
+                }
                 call.removeIfEmpty(1, hash);
             }
         }

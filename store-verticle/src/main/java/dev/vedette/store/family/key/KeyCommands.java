@@ -17,6 +17,7 @@ import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.DatabaseUse;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
@@ -102,12 +103,14 @@ public final class KeyCommands {
                     .flags(WRITE, DENYOOM)
                     .acl(KEYSPACE)
                     .keys(at(1, READ), at(2, OVERWRITE))
+                    .databases(DatabaseUse.after("db", 3))
                     .runs(KeyCommands::copy),
             command("move", "Moves a key to another database unless it exists there.")
                     .arity(3)
                     .flags(WRITE, FAST)
                     .acl(KEYSPACE)
                     .keys(at(1, ACCESS_UPDATE))
+                    .databases(DatabaseUse.at(2))
                     .runs(KeyCommands::move),
             command("object", "Inspects how values are stored. See the subcommands.")
                     .since("2.2.3")

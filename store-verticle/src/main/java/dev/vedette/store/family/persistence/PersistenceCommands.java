@@ -154,6 +154,8 @@ public final class PersistenceCommands {
         boolean conflicting = options.contains(Shutdown.Option.SAVE) && options.contains(Shutdown.Option.NOSAVE);
         if (conflicting || abort && !options.isEmpty()) {
             call.fail(Errors.SYNTAX);
+        } else if (options.contains(Shutdown.Option.FAILOVER)) {
+            call.fail("ERR SHUTDOWN FAILOVER is only supported in cluster mode.");
         } else if (scripts.isBusy() && !options.contains(Shutdown.Option.NOSAVE)) {
             call.fail(scripts.busyError());
         } else if (!abort) {

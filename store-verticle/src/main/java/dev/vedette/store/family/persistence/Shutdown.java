@@ -44,7 +44,11 @@ public final class Shutdown {
         /** Do not wait for replicas. */
         NOW,
         /** Exit even if a save fails. */
-        FORCE;
+        FORCE,
+        /** Valkey refuses such a shutdown only for a master in cluster mode, so it has no effect here. */
+        SAFE,
+        /** Valkey supports this only in cluster mode. The command refuses it, and a signal ignores it. */
+        FAILOVER;
 
         /** Returns the option's name in lower case. */
         String word() {

@@ -177,7 +177,7 @@ final class RedisLibrary {
         if (command == null) {
             throw error(thread, "Invalid command passed to redis.acl_check_cmd()");
         }
-        return result(thread, scripting.permits(run.caller, command, args));
+        return result(thread, scripting.permits(command, args));
     }
 
     // ------------------------------------------------------------------ settings and logging

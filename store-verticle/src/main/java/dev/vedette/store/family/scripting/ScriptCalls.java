@@ -99,7 +99,7 @@ final class ScriptCalls {
             return "ERR Can not execute the command on a stale replica";
         }
         boolean fromMaster = run.caller.kind == Session.Kind.MASTER;
-        String denied = fromMaster ? null : dispatcher.accessControl().scriptRefusal(run.caller, command, args);
+        String denied = fromMaster ? null : dispatcher.accessControl().scriptRefusal(session, command, args);
         if (denied != null) {
             return denied;
         }

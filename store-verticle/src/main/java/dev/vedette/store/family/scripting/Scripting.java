@@ -299,8 +299,8 @@ public final class Scripting implements Scripts {
         return commands.resolve(args);
     }
 
-    boolean permits(Session caller, Command command, Args args) {
-        return dispatcher().accessControl().permits(caller, command, args);
+    boolean permits(Command command, Args args) {
+        return dispatcher().accessControl().permits(calls.session(), command, args);
     }
 
     // ------------------------------------------------------------------ the cache

@@ -150,6 +150,7 @@ public final class ConfigCommands {
 
     private void resetStat(Call call) {
         call.stats().reset();
+        users.acl().denials().reset();
         dataset.replication.resetCounts();
         dataset.persistence.saves = 0;
         dataset.appendOnly.rewrites = 0;

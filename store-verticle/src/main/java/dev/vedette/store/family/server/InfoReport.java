@@ -445,6 +445,7 @@ final class InfoReport {
         field("tracking_total_prefixes", clients.tracking.prefixes());
         field("unexpected_error_replies", stats.unexpectedErrorReplies);
         field("total_error_replies", stats.totalErrorReplies);
+        clients.registry.denials.report((name, count) -> field(name, count.longValue()));
         field("dump_payload_sanitizations", stats.dumpPayloadSanitizations);
         field("total_reads_processed", stats.totalReadsProcessed);
         field("total_writes_processed", stats.totalWritesProcessed);

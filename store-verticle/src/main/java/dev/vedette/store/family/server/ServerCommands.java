@@ -9,6 +9,7 @@ import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.commands.CommandFlag.WRITE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.commands.DatabaseUse;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
@@ -64,6 +65,7 @@ public final class ServerCommands {
                         .flags(WRITE)
                         .acl(KEYSPACE, DANGEROUS)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
+                        .databases(DatabaseUse.ALL)
                         .runs(this::flushAll),
                 command("swapdb", "Swaps the contents of two databases.")
                         .since("4.0.0")
@@ -72,6 +74,7 @@ public final class ServerCommands {
                         .arity(3)
                         .flags(WRITE, FAST)
                         .acl(KEYSPACE, DANGEROUS)
+                        .databases(DatabaseUse.at(1, 2))
                         .runs(this::swapDb),
                 command("time", "Returns the server's current Unix time.")
                         .since("2.6.0")

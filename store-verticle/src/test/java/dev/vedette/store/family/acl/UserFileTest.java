@@ -47,10 +47,8 @@ class UserFileTest {
         assertEquals(
                 "bob",
                 server.client().command("PING") == null ? "" : client.session().userName());
-        assertEquals("NOPERM this user has no permissions to run the 'set' command", text(client, "SET", "a", "b"));
-        assertEquals(
-                "NOPERM this user has no permissions to access one of the keys used as arguments",
-                text(client, "GET", "x"));
+        assertEquals("NOPERM User bob has no permissions to run the 'set' command", text(client, "SET", "a", "b"));
+        assertEquals("NOPERM No permissions to access a key", text(client, "GET", "x"));
     }
 
     @Test
@@ -71,19 +69,21 @@ class UserFileTest {
     }
 
     @Test
-    void loadClosesClientsOfAllButTheDefaultUser() throws IOException {
-        MemoryServer server = start("user alice on nopass +@all", "user default on nopass ~* &* +@all");
+    void loadClosesOnlyClientsThatLostTheirUserOrASubscription() throws IOException {
+        MemoryServer server = start("user alice on nopass &* +@all", "user bob on nopass +@all");
         MemoryClient caller = server.client();
         MemoryClient alice = server.client();
-        MemoryClient bystander = server.client();
-        assertEquals("OK", text(caller, "AUTH", "alice", "x"));
+        MemoryClient subscriber = server.client();
+        assertEquals("OK", text(caller, "AUTH", "bob", "x"));
         assertEquals("OK", text(alice, "AUTH", "alice", "x"));
-        assertEquals("PONG", text(bystander, "PING"));
+        assertEquals("OK", text(subscriber, "AUTH", "alice", "x"));
+        subscriber.command("SUBSCRIBE", "news");
+        Files.write(folder.resolve("users.acl"), List.of("# a comment", "user alice on nopass alldbs +@all -ping"));
         assertEquals("OK", text(caller, "ACL", "LOAD"));
         assertTrue(caller.isClosed());
-        assertTrue(alice.isClosed());
-        assertFalse(bystander.isClosed());
-        assertEquals("PONG", text(bystander, "PING"));
+        assertTrue(subscriber.isClosed());
+        assertFalse(alice.isClosed());
+        assertTrue(text(alice, "PING").startsWith("NOPERM"));
     }
 
     @Test

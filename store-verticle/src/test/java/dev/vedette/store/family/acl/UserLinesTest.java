@@ -32,7 +32,9 @@ class UserLinesTest {
     @Test
     void usersOfAnIncludedFileAreNotWrittenAgain() throws IOException {
         MemoryServer server = including("user other on nopass");
-        assertEquals(List.of("other on nopass resetchannels -@all"), server.store.users.describeForRewrite());
+        assertEquals(
+                List.of("other on nopass sanitize-payload resetchannels -@all"),
+                server.store.users.describeForRewrite());
     }
 
     @Test
