@@ -1,5 +1,6 @@
 package dev.vedette.store.command;
 
+import java.time.Instant;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The scripting engine's state, as far as command dispatch depends on it. */
@@ -29,4 +30,7 @@ public interface Scripts {
 
     /** Runs work that was deferred while scripts ran. Called after each top-level command. */
     void settle();
+
+    /** Returns the time for the TIME command. */
+    Instant time();
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Keyspace {
 
     /** Values with more allocations than this count as lazily freed; see {@link #largeValuesRemoved}. */
-    static final int LAZY_FREE_THRESHOLD = 64;
+    public static final int LAZY_FREE_THRESHOLD = 64;
 
     private boolean countingUses = true;
     private final Database[] databases;

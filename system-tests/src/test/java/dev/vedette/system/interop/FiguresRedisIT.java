@@ -93,6 +93,13 @@ class FiguresRedisIT {
             "slowlog_last_id",
             "slowlog_last_usec");
 
+    /** Fields that Redis 7.0 lacks and Redis 8.8 has. */
+    private static final Pattern NEWER =
+            Pattern.compile("listener\\d\\..*|(pubsub|watching)_clients|total_(watched|blocking)_keys.*"
+                    + "|allocator_muzzy|mem_overhead_db_hashtable_rehashing|expired_subkeys|evicted_scripts|acl_access_denied_.*"
+                    + "|client_(query|output)_buffer_limit_disconnections|(instantaneous_)?eventloop_.*|db0\\.subexpiry"
+                    + "|watch|lib-name|lib-ver|tot-net-in|tot-net-out|tot-cmds");
+
     @TempDir
     Path folder;
 
@@ -130,7 +137,9 @@ class FiguresRedisIT {
             }
         });
         ours.forEach((name, actual) -> {
-            if (!redis.containsKey(name) && !OURS.contains(name)) {
+            if (!redis.containsKey(name)
+                    && !OURS.contains(name)
+                    && !NEWER.matcher(name).matches()) {
                 wrong.put(name, "only here");
             }
         });

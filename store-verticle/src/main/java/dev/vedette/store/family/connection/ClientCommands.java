@@ -152,6 +152,7 @@ public final class ClientCommands {
                         subcommand("reply", "3.2.0", 3, "Turns replies to the client on or off.")
                                 .runs(ClientCommands::reply),
                         subcommand("setinfo", "7.2.0", 4, "Records the name or version of the client's library.")
+                                .tips("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .runs(ClientCommands::setInfo),
                         subcommand("setname", "2.6.9", 3, "Sets the client's name.")
                                 .runs(call -> {

@@ -18,6 +18,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.snapshot.PersistenceState;
 import dev.vedette.syntax.ByteText;
@@ -249,9 +250,18 @@ public final class FunctionCommands {
             call.fail("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
             return;
         }
+        countLazyFree(call, scripting.functionCount());
         scripting.libraries().flush();
         call.addChanges(1);
         call.out().ok();
+    }
+
+    /** Counts the objects that Redis's FUNCTION FLUSH would free in the background: the functions and their engine. */
+    private static void countLazyFree(Call call, int functions) {
+        boolean async = call.argc() == 3 ? call.args().is(2, "async") : call.settings().lazyfreeLazyUserFlush;
+        if (async && functions > Keyspace.LAZY_FREE_THRESHOLD) {
+            call.stats().lazyFreedObjects += functions + 1;
+        }
     }
 
     private void list(Call call) {

@@ -76,7 +76,7 @@ final class ScriptCalls {
         keyspace.setNowMillis(run.clockMillis); // a command before may have read the clock
         dispatcher.runner().executeForScript(session, command, args);
         if (run.caller.tracking != null && command.has(CommandFlag.READONLY)) {
-            dispatcher.runner().trackKeys(run.caller, run.command, run.args);
+            dispatcher.runner().trackKeys(run.caller, command, args);
         }
         Replies replies = session.replies();
         boolean failed = replies.buffer()[0] == '-';

@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.command.Command;
 import dev.vedette.store.lua.LuaState;
 import dev.vedette.store.session.Session;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -12,10 +12,12 @@ import java.util.function.Consumer;
  */
 final class ScriptRun implements LuaState.Watchdog {
 
+    /** A script that calls TIME more often than this is waiting for it to change. */
+    private static final int FROZEN_TIME_CALLS = 100;
+
     final Script script;
     final Sandbox sandbox;
     final Session caller;
-    final Command command;
     final boolean isEval;
     /** Whether write commands are refused. */
     final boolean readOnly;
@@ -25,8 +27,12 @@ final class ScriptRun implements LuaState.Watchdog {
     private final long startNanos = System.nanoTime();
     /** The server time, which is frozen for the whole run. */
     final long clockMillis;
+
     /** The arguments of the EVAL or FCALL command. */
     final Args args;
+
+    private Instant time = Instant.EPOCH;
+    private int timeCalls;
 
     boolean wrote;
     boolean killed;
@@ -46,7 +52,6 @@ final class ScriptRun implements LuaState.Watchdog {
             Script script,
             Sandbox sandbox,
             Session caller,
-            Command command,
             Args args,
             boolean isEval,
             boolean readOnly,
@@ -56,7 +61,6 @@ final class ScriptRun implements LuaState.Watchdog {
         this.script = script;
         this.sandbox = sandbox;
         this.caller = caller;
-        this.command = command;
         this.args = args;
         this.isEval = isEval;
         this.readOnly = readOnly;
@@ -67,6 +71,15 @@ final class ScriptRun implements LuaState.Watchdog {
 
     long elapsedMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    /** Returns the reply of TIME. It is constant during a script, as in Redis, unless the script polls it. */
+    Instant time() {
+        if (timeCalls == 0 || timeCalls == FROZEN_TIME_CALLS) {
+            time = Instant.now();
+        }
+        timeCalls = Math.min(timeCalls + 1, FROZEN_TIME_CALLS);
+        return time;
     }
 
     @Override

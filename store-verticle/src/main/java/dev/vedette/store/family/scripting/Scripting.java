@@ -17,6 +17,7 @@ import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -109,6 +110,12 @@ public final class Scripting implements Scripts {
     @Override
     public boolean isBusy() {
         return busy;
+    }
+
+    @Override
+    public Instant time() {
+        ScriptRun run = current;
+        return run == null ? Instant.now() : run.time();
     }
 
     @Override
@@ -350,6 +357,7 @@ public final class Scripting implements Scripts {
                 sandboxes().forScripts().ref(),
                 call.args().latin(arg));
         scripts.put(name, script);
+        sandboxes().forScripts().afterRun(false);
         scriptBytes += SCRIPT_BYTES + source.length;
         return script;
     }
@@ -398,7 +406,6 @@ public final class Scripting implements Scripts {
                 script,
                 sandbox,
                 call.session(),
-                call.command(),
                 call.args(),
                 isEval,
                 readOnly || script.has(ScriptFlag.NO_WRITES),

@@ -25,6 +25,7 @@ class CommandSyntaxTest {
             "geopos",
             "geosearch",
             "geosearchstore",
+            "hotkeys|start",
             "pfmerge");
 
     @Test

@@ -1,5 +1,6 @@
 package dev.vedette.store.family.server;
 
+import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryServer;
@@ -11,136 +12,85 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each command is declared as a real redis-server declares it: COMMAND INFO, and the facts of COMMAND DOCS. */
+/**
+ * Each command of Redis 7.0 is declared as that server declares it, in COMMAND INFO and the facts of COMMAND DOCS, unless
+ * Redis 8.8 or Valkey 9.1 has changed the declaration.
+ */
 class CommandTableRedisIT {
 
-    /** Names of the elements of COMMAND INFO's reply for one command. */
-    private static final List<String> ELEMENTS = List.of(
-            "name",
-            "arity",
-            "flags",
-            "first key",
-            "last key",
-            "step",
-            "categories",
-            "tips",
-            "key specs",
-            "subcommands");
-
-    private static final int SUBCOMMANDS = 9;
     /** What is the same in COMMAND DOCS; the texts are our own. */
     private static final List<String> FACTS =
             List.of("since", "group", "doc_flags", "deprecated_since", "history", "arguments");
-    /** The redis-server of the tests does not know commands since that version. */
-    private static final String FIRST_UNKNOWN = "7.2.0";
 
-    /** What differs from Redis 7.0 on purpose, with the reason. Exact: what no longer differs must be taken out. */
-    private static final Map<String, String> KNOWN = new TreeMap<>(Map.of(
-            "client|no-touch", "Redis 7.2 has it, and clients ask for it",
-            "client|setinfo", "Redis 7.2 has it, and clients send it on connecting"));
+    private static final Pattern NEWER_ARGUMENT = Pattern.compile("since, (7\\.[24]|[89]\\.)");
 
     @TempDir
     Path folder;
 
     private final Map<String, String> differences = new TreeMap<>();
 
+    private final List<ServerFacts> newer;
+    private final ServerFacts ourFacts;
+
+    CommandTableRedisIT() throws Exception {
+        newer = ServerFacts.newer();
+        ourFacts = ServerFacts.ours();
+    }
+
     @Test
     void everyCommandIsDeclaredAsInRedis() throws Exception {
         MemoryServer server = new MemoryServer();
         try (RealRedis redis = RealRedis.start(folder)) {
+            ServerFacts old = ServerFacts.query(redis::command);
+            old.commands().forEach(this::compare);
             for (Command command : server.store.commands.all()) {
-                if (command.since().compareTo(FIRST_UNKNOWN) >= 0) {
-                    continue;
+                if (!NewerServersTest.isNewer(command)) {
+                    compareDocs(command, redis, server, old);
                 }
-                compare(
-                        element(redis.command("COMMAND", "INFO", command.name())),
-                        element(Objects.requireNonNull(server.client().command("COMMAND", "INFO", command.name()))));
-                compareDocs(command, redis, server);
             }
         }
-        Map<String, String> unknown = new TreeMap<>(differences);
-        unknown.keySet().removeAll(KNOWN.keySet());
-        assertEquals("", lines(unknown));
-        assertEquals(
-                lines(KNOWN),
-                KNOWN.keySet().stream()
-                        .filter(differences::containsKey)
-                        .map(known -> known + ": " + KNOWN.get(known) + "\n")
-                        .collect(Collectors.joining()));
+        assertEquals("", lines(differences));
     }
 
     private static Reply element(Reply info) {
         return ((Reply.Array) info).values().getFirst();
     }
 
-    private void compare(Reply real, Reply ours) {
-        List<Reply> own = ((Reply.Array) ours).values();
-        String name = text(own.getFirst());
-        if (!(real instanceof Reply.Array(List<Reply> theirs))) {
-            differences.put(name, "Redis has no such command");
+    private void compare(String name, List<String> theirs) {
+        List<String> own = ourFacts.commands().get(name);
+        if (own == null) {
+            differences.put(name, "missing here");
             return;
         }
-        for (int i = 0; i < SUBCOMMANDS; i++) {
-            // Redis shows sets in the order of their bits, as we do; notes on key specs are left out.
-            String expected = show(withoutNotes(theirs.get(i)));
-            String actual = show(own.get(i));
-            if (!expected.equals(actual)) {
-                differences.put(name + " " + ELEMENTS.get(i), "Redis " + expected + ", here " + actual);
+        for (int i = 0; i < ServerFacts.OPTIONS; i++) {
+            if (!theirs.get(i).equals(own.get(i)) && !ServerFacts.declares(newer, name, i, own.get(i))) {
+                differences.put(
+                        name + " " + ServerFacts.FACTS.get(i), "Redis " + theirs.get(i) + ", here " + own.get(i));
             }
         }
-        Map<String, Reply> theirSubcommands = byName(theirs.get(SUBCOMMANDS));
-        Map<String, Reply> ownSubcommands = byName(own.get(SUBCOMMANDS));
-        for (String sub : theirSubcommands.keySet()) {
-            if (!ownSubcommands.containsKey(sub)) {
-                differences.put(sub, "missing here");
-            }
-        }
-        ownSubcommands.forEach((sub, info) -> {
-            Reply theirInfo = theirSubcommands.get(sub);
-            if (theirInfo == null) {
-                differences.put(sub, "Redis has no such command");
-            } else {
-                compare(theirInfo, info);
-            }
-        });
     }
 
-    private static Map<String, Reply> byName(Reply subcommands) {
-        TreeMap<String, Reply> byName = new TreeMap<>();
-        for (Reply sub : ((Reply.Array) subcommands).values()) {
-            byName.put(text(((Reply.Array) sub).values().getFirst()), sub);
-        }
-        return byName;
+    /** Returns whether the command has options that Redis 7.0 lacks, and has lost none. */
+    private boolean hasNewerOptions(String name, ServerFacts old) {
+        Set<String> options = ourFacts.options(name);
+        return options.containsAll(old.options(name)) && !options.equals(old.options(name));
     }
 
-    /** In RESP2 a map is an array of names and values. */
-    private static Reply withoutNotes(Reply reply) {
-        if (!(reply instanceof Reply.Array(List<Reply> values))) {
-            return reply;
-        }
-        List<Reply> kept = new ArrayList<>();
-        for (int i = 0; i < values.size(); i++) {
-            if (values.get(i) instanceof Reply.Bulk
-                    && "notes".equals(values.get(i).text())) {
-                i++;
-            } else {
-                kept.add(withoutNotes(values.get(i)));
-            }
-        }
-        return new Reply.Array(kept);
-    }
-
-    private void compareDocs(Command command, RealRedis redis, MemoryServer server) throws Exception {
+    private void compareDocs(Command command, RealRedis redis, MemoryServer server, ServerFacts old) throws Exception {
         List<Command> all = new ArrayList<>(List.of(command));
         all.addAll(command.subcommands().values());
         for (Command each : all) {
             Map<String, String> theirs = pairs(redis.command("COMMAND", "DOCS", each.fullName()));
             if (theirs.isEmpty()) {
+                if (!NewerServersTest.isNewer(each)) {
+                    differences.put(each.fullName(), "Redis has no such command");
+                }
                 continue;
             }
             Reply own = Objects.requireNonNull(server.client().command("COMMAND", "DOCS", each.fullName()));
@@ -148,7 +98,11 @@ class CommandTableRedisIT {
             for (String fact : FACTS) {
                 String expected = theirs.getOrDefault(fact, "");
                 String actual = ours.getOrDefault(fact, "");
-                if (!expected.equals(actual)) {
+                boolean extended = fact.equals("arguments")
+                        && (each.name().equals("bitcount") // Valkey makes its end optional.
+ || hasNewerOptions(each.fullName(), old)
+                                || NEWER_ARGUMENT.matcher(actual).find());
+                if (!expected.equals(actual) && !extended) {
                     differences.put(each.fullName() + " " + fact, "Redis " + expected + ", here " + actual);
                 }
             }
@@ -162,7 +116,8 @@ class CommandTableRedisIT {
             List<Reply> inner = ((Reply.Array) outer.get(1)).values();
             for (int i = 0; i + 1 < inner.size(); i += 2) {
                 String name = text(inner.get(i));
-                pairs.put(name, name.equals("history") ? versions(inner.get(i + 1)) : show(inner.get(i + 1)));
+                pairs.put(
+                        name, name.equals("history") ? versions(inner.get(i + 1)) : ServerFacts.show(inner.get(i + 1)));
             }
         }
         return pairs;
@@ -171,21 +126,12 @@ class CommandTableRedisIT {
     private static String versions(Reply history) {
         return history.elements().stream()
                 .map(change -> text(element(change)))
-                .toList()
-                .toString();
+                .filter(version -> version.compareTo("7.2.0") < 0)
+                .collect(Collectors.joining(" "));
     }
 
     private static String text(Reply reply) {
         return Objects.requireNonNull(reply.text());
-    }
-
-    private static String show(Reply reply) {
-        return switch (reply) {
-            case Reply.Array(List<Reply> values) ->
-                values.stream().map(CommandTableRedisIT::show).toList().toString();
-            case Reply.Int(long value) -> Long.toString(value);
-            default -> String.valueOf(reply.text());
-        };
     }
 
     private static String lines(Map<String, String> map) {

@@ -6,6 +6,7 @@ import dev.vedette.store.MemoryServer;
 import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -35,10 +36,13 @@ class InfoRedisIT {
     void hasTheSameFieldsInTheSameOrder() throws Exception {
         MemoryServer ours = new MemoryServer();
         try (RealRedis redis = RealRedis.start(folder)) {
+            Set<String> newer = new HashSet<>();
+            ServerFacts.newer().forEach(server -> newer.addAll(server.infoFields()));
+            newer.removeAll(ServerFacts.query(redis::command).infoFields());
             for (String section : List.of("everything", "all", "default", "server", "stats", "modules")) {
                 assertEquals(
-                        fields(redis.command("INFO", section)),
-                        fields(Objects.requireNonNull(ours.client().command("INFO", section))),
+                        fields(redis.command("INFO", section), Set.of()),
+                        fields(Objects.requireNonNull(ours.client().command("INFO", section)), newer),
                         section);
             }
         }
@@ -50,17 +54,17 @@ class InfoRedisIT {
         ours.store.dataset.replication.follow("127.0.0.1", 1);
         try (RealRedis redis = RealRedis.start(folder, "--replicaof", "127.0.0.1", "1")) {
             assertEquals(
-                    fields(redis.command("INFO", "replication")),
-                    fields(Objects.requireNonNull(ours.client().command("INFO", "replication"))));
+                    fields(redis.command("INFO", "replication"), Set.of()),
+                    fields(Objects.requireNonNull(ours.client().command("INFO", "replication")), Set.of()));
         }
     }
 
     /** Names of fields and sections; the statistics of single commands left out, since each server ran others. */
-    private static String fields(Reply info) {
+    private static String fields(Reply info, Set<String> newer) {
         return Objects.requireNonNull(info.text())
                 .lines()
                 .map(line -> line.contains(":") ? line.substring(0, line.indexOf(':')) : line)
-                .filter(name -> !OURS.contains(name))
+                .filter(name -> !OURS.contains(name) && !newer.contains(name))
                 .filter(name -> !name.startsWith("cmdstat_") && !name.startsWith("latency_percentiles_usec_"))
                 .collect(Collectors.joining("\n"));
     }
