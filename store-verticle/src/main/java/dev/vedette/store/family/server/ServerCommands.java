@@ -168,7 +168,8 @@ public final class ServerCommands {
     // ------------------------------------------------------------------ TIME and LOLWUT
 
     private static void time(Call call) {
-        Instant now = call.dispatcher().scripts().time().plusMillis(call.keyspace().clockOffsetMillis());
+        Instant now =
+                call.dispatcher().scripts().time().plusMillis(call.keyspace().clockOffsetMillis());
         call.out().array(2);
         call.out().bulkInteger(now.getEpochSecond());
         call.out().bulkInteger(now.getNano() / 1000);

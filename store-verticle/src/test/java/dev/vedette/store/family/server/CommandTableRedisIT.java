@@ -1,6 +1,5 @@
 package dev.vedette.store.family.server;
 
-import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryServer;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,7 +100,7 @@ class CommandTableRedisIT {
                 String actual = ours.getOrDefault(fact, "");
                 boolean extended = fact.equals("arguments")
                         && (each.name().equals("bitcount") // Valkey makes its end optional.
- || hasNewerOptions(each.fullName(), old)
+                                || hasNewerOptions(each.fullName(), old)
                                 || NEWER_ARGUMENT.matcher(actual).find());
                 if (!expected.equals(actual) && !extended) {
                     differences.put(each.fullName() + " " + fact, "Redis " + expected + ", here " + actual);
