@@ -17,10 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class CounterTest {
     @Test
     void keepsCountingThroughAFailover(Vertx vertx, VertxTestContext test, VedetteDeployment redis) {
-        RedisOptions options = new RedisOptions()
-                .setType(RedisClientType.SENTINEL)
-                .setMasterName(redis.masterName())
-                .setTopologyCacheTTL(0);
+        RedisOptions options =
+                new RedisOptions().setType(RedisClientType.SENTINEL).setMasterName(redis.masterName());
         redis.sentinels()
                 .forEach(sentinel -> options.addConnectionString(sentinel.uri().toString()));
         RedisAPI api = RedisAPI.api(Redis.createClient(vertx, options));

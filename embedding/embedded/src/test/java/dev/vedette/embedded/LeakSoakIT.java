@@ -9,6 +9,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -30,10 +31,15 @@ class LeakSoakIT {
 
     @Test
     void leavesNoThreadFileOrMemory() throws JMException {
-        Set<Thread> threads = Thread.getAllStackTraces().keySet();
+        Set<Thread> threads = new HashSet<>(Thread.getAllStackTraces().keySet());
         for (int i = 0; i < KINDS; i++) {
             startAndStop(i);
         }
+        // Vert.x keeps one cleaner thread per class loader, from its first start on.
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !threads.contains(thread) && thread.getName().startsWith("Cleaner-"))
+                .findFirst()
+                .ifPresent(threads::add);
         awaitThreads(threads);
         long heapKb = heapKb();
         long nativeKb = nativeKb();
