@@ -18,7 +18,6 @@ import dev.vedette.launcher.node.MemoryWatch;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.NotifySocket;
 import dev.vedette.launcher.node.Signals;
-import dev.vedette.net.HostNames;
 import dev.vedette.syntax.BytePath;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -266,7 +265,6 @@ public final class ConsoleMain implements Callable<Integer> {
 
     /** Runs the console until SIGTERM or SIGINT. */
     public static void main(String[] arguments) {
-        HostNames.disableJvmCache();
         ProcessEnd.exit(RawArguments.execute(new ConsoleMain(), arguments));
     }
 

@@ -17,7 +17,6 @@ import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
-import dev.vedette.net.HostNames;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
@@ -46,7 +45,6 @@ public final class ServerMain {
 
     /** Starts a node asynchronously. It keeps running until the process exits. */
     public static void main(String[] arguments) {
-        HostNames.disableJvmCache();
         JdkPolicy.applyToProcess();
         new ServerMain().run(arguments);
     }

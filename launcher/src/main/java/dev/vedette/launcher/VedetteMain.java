@@ -8,7 +8,6 @@ import dev.vedette.launcher.caches.CachesCommand;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.family.DemoCommand;
 import dev.vedette.launcher.node.Version;
-import dev.vedette.net.HostNames;
 import dev.vedette.wire.resp.RedisVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -37,7 +36,6 @@ public final class VedetteMain implements Runnable {
 
     /** Runs a subcommand and exits with its status. */
     public static void main(String[] arguments) {
-        HostNames.disableJvmCache();
         ProcessEnd.exit(RawArguments.execute(new VedetteMain(), arguments));
     }
 

@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Test;
 class JavaApiTest {
 
     @Test
-    void theDeclaredApiIsKept() throws IOException {
-        DeclaredApi.of("dev.vedette", "released.txt", "added.txt").assertKept();
+    void theDeclaredApiIsKeptAndTheRestIsInternal() throws IOException {
+        DeclaredApi api = DeclaredApi.of("dev.vedette", "released.txt", "added.txt");
+        api.assertKept();
+        api.assertRestIsInternal();
     }
 }

@@ -5,12 +5,14 @@ import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.family.persistence.ShutdownPort;
 import dev.vedette.store.instance.Timers;
 import dev.vedette.wire.tls.Encryption;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The services that a {@link StoreServer} needs from its host: a clock, an event loop, worker threads and the
  * replication verticle. Called on the event loop, except for {@link #later}.
  */
+@ApiStatus.Internal
 public interface ServerEnvironment extends Timers, ShutdownPort {
 
     /** Returns the wall-clock time in milliseconds. */

@@ -1,5 +1,7 @@
 package dev.vedette.store;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** Callbacks from the store to the process that hosts it. Called on the store's event loop. */
 public interface ServerProcess {
 
@@ -16,6 +18,7 @@ public interface ServerProcess {
      * Returns how far the time for expiry, idle times, stream IDs and TIME is ahead of the wall clock. Timeouts and
      * replication ignore it. Called for every batch of commands.
      */
+    @ApiStatus.Internal
     default long dataClockOffsetMillis() {
         return 0;
     }

@@ -51,6 +51,7 @@ import dev.vedette.store.sync.ReplicationInbox;
 import io.vertx.core.Context;
 import java.lang.invoke.MethodHandles;
 import java.util.concurrent.Executor;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Components are created in dependency order. The command families come last, because they depend on all the others.
  */
+@ApiStatus.Internal
 public final class StoreServer {
 
     public final Instance instance;

@@ -39,6 +39,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -270,6 +271,7 @@ public final class StoreVerticle extends VerticleBase {
      * Drops all clients and ends all background work without saving, as the exit of a process would. Call it on the event
      * loop before undeploying a server that has not shut down.
      */
+    @ApiStatus.Internal
     public void halt() {
         if (server != null && clients != null) {
             clients.hangUp();
@@ -281,6 +283,7 @@ public final class StoreVerticle extends VerticleBase {
     }
 
     /** Frees the data's off-heap memory ahead of the GC. Call it only after the event loop has terminated. */
+    @ApiStatus.Internal
     public void release() {
         if (server != null) {
             server.dataset.keyspace.release();
@@ -401,6 +404,7 @@ public final class StoreVerticle extends VerticleBase {
      *
      * @return the raw RESP2 reply to the last command, or the first error
      */
+    @ApiStatus.Internal
     public Future<Buffer> administer(List<List<String>> commands) {
         return onLoop(
                 session -> session.authenticated = true,

@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * third of the time and sleeps for the rest, and it slows down further while other processes are busy. A failure stops only
  * the warm-up.
  */
-public final class WarmUp {
+final class WarmUp {
 
     /** True during an AOT cache training run, which needs no delay or throttling. */
     private static final boolean TRAINING = Boolean.getBoolean("vedette.training");

@@ -4,7 +4,9 @@
  * <p>Input: declarations and a request's arguments. Output: the command to run, and replies that describe commands. The
  * server's event loop owns its {@link dev.vedette.commands.CommandTable}.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.commands;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  *
  * <p>Input: a directive's arguments. Output: an immutable value or an error text. Everything here is thread-safe.
  */
+@ApiStatus.Internal
 @NullMarked
 package dev.vedette.config;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

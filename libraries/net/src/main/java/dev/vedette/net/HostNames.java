@@ -10,7 +10,6 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.security.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Opens connections by host name, with a new lookup in the operating system's resolver for each connection. Vert.x's own
- * resolver reads {@code /etc/hosts} once, caches DNS replies and ignores {@code nsswitch.conf}. Thread-safe.
+ * resolver reads {@code /etc/hosts} once, caches DNS replies and ignores {@code nsswitch.conf}. The scripts in {@code bin/}
+ * also turn off the JVM's cache, with {@code security.properties}. Thread-safe.
  */
 public final class HostNames {
 
@@ -26,19 +26,6 @@ public final class HostNames {
     private static final Map<String, CompletableFuture<List<InetAddress>>> PENDING = new ConcurrentHashMap<>();
 
     private HostNames() {}
-
-    /**
-     * Turns off the JVM's cache of successful and failed lookups. Affects the whole process and must precede its first
-     * lookup, so only main methods call it.
-     */
-    public static void disableJvmCache() {
-        for (String property : List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl")) {
-            // Setting a security property scans the class path, so the server's launcher sets these from a file.
-            if (!"0".equals(Security.getProperty(property))) {
-                Security.setProperty(property, "0");
-            }
-        }
-    }
 
     /**
      * Connects to the first address of the host that accepts. Never blocks; the future completes on the caller's context.

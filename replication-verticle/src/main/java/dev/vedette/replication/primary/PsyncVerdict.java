@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The decision on a PSYNC request: a partial resync, or the reason for a full sync. */
-public enum PsyncVerdict {
+enum PsyncVerdict {
     /** A partial resync is possible. */
     CONTINUE,
     /** The replica requested a full sync ({@code ?}). */

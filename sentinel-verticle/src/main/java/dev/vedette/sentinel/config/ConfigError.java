@@ -1,6 +1,7 @@
 package dev.vedette.sentinel.config;
 
 import dev.vedette.wire.resp.RedisVersion;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A fatal configuration error.
@@ -10,6 +11,7 @@ import dev.vedette.wire.resp.RedisVersion;
  * @param line the trimmed line; empty if no single line caused the error
  * @param reason the error text, matching Redis's where Redis has the same error
  */
+@ApiStatus.Internal
 public record ConfigError(int lineNumber, String line, String reason) {
 
     /** Returns the report for stderr in the format of redis-sentinel, with a trailing line feed. */

@@ -6,12 +6,14 @@ import dev.vedette.syntax.ConfigLines;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads and rewrites a sentinel.conf file. All methods block, and calls for the same file must not overlap.
  *
  * @param path the file's absolute path
  */
+@ApiStatus.Internal
 public record ConfigFile(Path path) {
 
     /** Returns the contents with one byte per char. If the file is not text, the exception names the offending line. */

@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * appear in any order, so they are applied at the end in three passes: global options, {@code monitor} lines, then
  * per-master options.
  */
+@ApiStatus.Internal
 public final class ConfigReader {
 
     /** The result of parsing. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,7 @@ public record SentinelConfig(
     }
 
     /** Returns a copy in which the main file sets an ordinary directive to a valid value. */
+    @ApiStatus.Internal
     public SentinelConfig with(String directive, String value) {
         Map<String, List<String>> changed = new LinkedHashMap<>(directives);
         changed.put(directive, List.of(value));
@@ -89,16 +91,19 @@ public record SentinelConfig(
     }
 
     /** Returns {@code proto-max-bulk-len}, the maximum size of one argument. */
+    @ApiStatus.Internal
     public long maxBulkBytes() {
         return (Long) value("proto-max-bulk-len");
     }
 
     /** Returns {@code client-query-buffer-limit}, the maximum size of one incomplete request. */
+    @ApiStatus.Internal
     public long maxQueryBytes() {
         return (Long) value("client-query-buffer-limit");
     }
 
     /** Returns the value of an ordinary directive, or its default, in CONFIG GET format. */
+    @ApiStatus.Internal
     public String show(String name) {
         return directive(name).syntax().show(value(name));
     }
@@ -117,6 +122,7 @@ public record SentinelConfig(
     }
 
     /** Returns the seconds between checks for renewed certificates; 0 disables them. */
+    @ApiStatus.Internal
     public int tlsReloadSeconds() {
         return (int) number("tls-auto-reload-interval", 0);
     }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param sentinelPass the password for links to other sentinels, or null
  * @param masters the monitored masters, in the order of their monitor lines
  */
+@ApiStatus.Internal
 public record SentinelSettings(
         @Nullable String myId,
         long currentEpoch,

@@ -6,4 +6,4 @@ package dev.vedette.sentinel.decide;
  * @param pingError the master's last PING reply
  * @param atMs when the master was replaced
  */
-public record PreviousFailover(Event.Pong pingError, long atMs) {}
+record PreviousFailover(Event.Pong pingError, long atMs) {}

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the sentinel's inputs from INFO. Missing fields keep their defaults, and malformed numbers are read as 0. */
-public final class InfoReader implements InfoFields.Visitor {
+final class InfoReader implements InfoFields.Visitor {
 
     private static final int RUN_ID_LENGTH = 40;
     private static final int DEFAULT_PRIORITY = 100;

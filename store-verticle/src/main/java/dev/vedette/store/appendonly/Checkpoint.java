@@ -8,7 +8,7 @@ package dev.vedette.store.appendonly;
  * @param verbatimFrom file position from which the file is a byte-for-byte copy of the stream. Earlier parts may contain
  *     annotations, a leading SELECT or a replica's local writes.
  */
-public record Checkpoint(Checksum content, long startOffset, long verbatimFrom) {
+record Checkpoint(Checksum content, long startOffset, long verbatimFrom) {
 
     /** Returns the state of an empty file that starts at the given replication offset. */
     static Checkpoint empty(long offset) {

@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  * The length and CRC-32C of a byte sequence. Unlike {@link CRC32C} it is immutable, so a failed write can be rolled back.
  * The RDB format's CRC-64 is unsuitable here: over a whole RDB file, trailer included, it is always zero.
  */
-public record Checksum(long length, int crc) {
+record Checksum(long length, int crc) {
 
     static final Checksum EMPTY = new Checksum(0, 0);
 

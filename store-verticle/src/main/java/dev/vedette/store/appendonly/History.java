@@ -8,7 +8,7 @@ import java.util.List;
  * @param localWrites whether clients have written to this replica, so that its data differs from the master's
  * @param replicas replicas that may be ahead of the AOF after a power loss; empty unless {@code aof-recover-tail} is on
  */
-public record History(String replid, boolean localWrites, List<ReplicaAddress> replicas) {
+record History(String replid, boolean localWrites, List<ReplicaAddress> replicas) {
 
     History withoutReplicas() {
         return new History(replid, localWrites, List.of());

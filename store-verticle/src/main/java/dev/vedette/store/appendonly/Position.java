@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param signature CRC-32C over the history, the checkpoint and the content of all earlier files
  * @param fileId identifies the incremental file on its file system, to distinguish it from a copy; empty without replicas
  */
-public record Position(History history, Checkpoint checkpoint, int signature, String fileId) {
+record Position(History history, Checkpoint checkpoint, int signature, String fileId) {
 
     /** @param earlier checksum of the base and all incremental files but the last, concatenated */
     static Position signed(History history, Checkpoint checkpoint, Checksum earlier, String fileId) {

@@ -2,9 +2,11 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.store.session.Session;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The ACL checks that the dispatcher applies to commands. */
+@ApiStatus.Internal
 public interface AccessControl {
 
     /** Returns whether clients must authenticate before they can run other commands. */

@@ -18,9 +18,11 @@ import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Blocks clients, times them out, and serves and resumes them when their keys become ready. */
+@ApiStatus.Internal
 public final class BlockedClients {
 
     /** Tries to serve a blocked client from a key. */

@@ -19,6 +19,7 @@ import dev.vedette.store.stats.ServerStats;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A reported change is written to the change stream by the {@link Propagation}. Instances are reused, so a call is
  * valid only during its execution.
  */
+@ApiStatus.Internal
 public final class Call extends Request {
 
     private static final int PREFETCH_BATCH = 16;

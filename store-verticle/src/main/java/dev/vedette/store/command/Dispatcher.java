@@ -11,12 +11,14 @@ import dev.vedette.store.memory.MemoryState;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.Transaction;
 import dev.vedette.store.stats.ServerStats;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point for client commands. Passes each one through {@link Admission}, queues it inside MULTI or hands it to
  * the {@link CommandRunner}, ends its unit in the change stream, and then serves the {@link BlockedClients}.
  */
+@ApiStatus.Internal
 public final class Dispatcher {
 
     /**

@@ -10,7 +10,7 @@ import dev.vedette.store.session.Replies;
  * The part of a {@link Call} that needs no server state: its arguments and its reply. If an argument is invalid, the
  * accessor writes the error reply itself and sets {@link #failed()}.
  */
-public abstract sealed class Request permits Call {
+abstract sealed class Request permits Call {
 
     Args args = Args.of();
     Replies out;

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Detects settings that request unsupported features, so that the operator does not rely on them unknowingly. */
+@ApiStatus.Internal
 public final class MissingFeatures {
 
     /**

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * the cost of each growth step. An idle server shrinks segments to fit ({@link #trim}), so the slot count need not be a
  * power of two.
  */
-public final class Segment {
+final class Segment {
 
     static final int SLOTS_MIN = 8;
     static final int SLOTS_MAX = 512;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
  * Determines the memory available to this process: the minimum of physical memory, the cgroup limit ({@code memory.max}
  * in v2, {@code memory.limit_in_bytes} in v1) and {@code -XX:MaxRAM}.
  */
-public final class MachineMemory {
+final class MachineMemory {
 
     private static final String MAX_RAM = "-XX:MaxRAM=";
 

@@ -6,9 +6,11 @@ import static dev.vedette.wire.rdb.ServerVersion.valkey;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of data that Redis 7.0 cannot hold. They decide the {@link RdbVersion} of a dump and who can load it. */
+@ApiStatus.Internal
 public enum DataFeature {
     FIELD_TTL("a hash field TTL", redis(7, 4), valkey(9, 0)),
     /** A field that expires after 2^48 - 1 ms, the latest time that Redis loads from a dump. */

@@ -12,6 +12,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Encodes and decodes the serialized value that DUMP returns and RESTORE accepts.
@@ -42,6 +43,7 @@ public final class DumpPayload {
     }
 
     /** Serializes one value in the given format and appends the footer. */
+    @ApiStatus.Internal
     public static byte[] write(boolean compression, RdbVersion version, Value value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         RdbWriter writer = new RdbWriter(bytes::write, compression, true, 1024);
@@ -90,11 +92,13 @@ public final class DumpPayload {
     }
 
     /** Returns the RDB version in the footer of a payload, or of its last bytes; -1 if they are too few. */
+    @ApiStatus.Internal
     public static int version(byte[] payload) {
         return payload.length < FOOTER_BYTES ? -1 : version(payload, payload.length - FOOTER_BYTES);
     }
 
     /** Returns what a server needs to restore the payload, if Redis 7.0 cannot. Reads only the first and last 10 bytes. */
+    @ApiStatus.Internal
     public static List<Requirement> requirements(byte[] payload) {
         List<Requirement> found = new ArrayList<>();
         int version = version(payload);

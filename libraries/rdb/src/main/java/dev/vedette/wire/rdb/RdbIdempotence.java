@@ -1,6 +1,7 @@
 package dev.vedette.wire.rdb;
 
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A stream's state for idempotent producers (XADD IDMP), as RDB version 13 and later store it.
@@ -10,6 +11,7 @@ import java.util.List;
  * @param added the number of entries that were ever added with a message ID
  * @param duplicates the number of duplicates that were ever rejected
  */
+@ApiStatus.Internal
 public record RdbIdempotence(
         long durationSeconds, long maxSize, List<Producer> producers, long added, long duplicates) {
 

@@ -11,8 +11,10 @@ import static dev.vedette.wire.rdb.ServerVersion.valkey;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The formats that {@link RdbWriter} can write. */
+@ApiStatus.Internal
 public enum RdbVersion {
     /** Version 9 as Redis 5 and 6 write it: streams lack their counters. */
     REDIS_5(9, TYPE_STREAM_LISTPACKS),

@@ -3,6 +3,7 @@ package dev.vedette.wire.rdb;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Receives the contents of an RDB file from an {@link RdbReader}, in file order, on the reader's calling thread.
@@ -41,6 +42,7 @@ public interface RdbVisitor {
      * @param className the 4-character name of the metadata class
      * @param optional true if the module allows servers without it to discard the annotation
      */
+    @ApiStatus.Internal
     default void keyMetadata(byte[] key, String className, boolean optional) throws IOException {
         if (!optional) {
             throw RdbFormatException.corrupt("key '" + new String(key, StandardCharsets.ISO_8859_1)
@@ -128,15 +130,18 @@ public interface RdbVisitor {
     void streamConsumer(byte[] name, long seenAtMillis) throws IOException;
 
     /** Receives the time of the most recent consumer's last successful read, or -1 for never. Since Redis 7.2. */
+    @ApiStatus.Internal
     default void streamConsumerActive(long activeAtMillis) throws IOException {}
 
     /** Assigns one of the group's pending entries to the most recent consumer. */
     void streamOwned(long millis, long sequence) throws IOException;
 
     /** Marks a pending entry as released by XNACK; it has no owner. Follows the consumers, in release order. */
+    @ApiStatus.Internal
     default void streamNacked(long millis, long sequence) throws IOException {}
 
     /** Receives the stream's idempotent producers, after its groups. Since Redis 8.6. */
+    @ApiStatus.Internal
     default void streamIdempotence(RdbIdempotence state) throws IOException {}
 
     /** Ends the current collection. Only a stream can be empty. */

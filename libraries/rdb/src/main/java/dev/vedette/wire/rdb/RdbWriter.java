@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,6 +110,7 @@ public final class RdbWriter {
     }
 
     /** Writes the nine-byte header, and selects the format of the values that follow. */
+    @ApiStatus.Internal
     public void header(RdbVersion format) throws IOException {
         version = format;
         headerWritten = true;
@@ -117,15 +119,18 @@ public final class RdbWriter {
     }
 
     /** Selects the format of values that are written without a header. */
+    @ApiStatus.Internal
     public void useVersion(RdbVersion format) {
         version = format;
     }
 
+    @ApiStatus.Internal
     public RdbVersion version() {
         return version;
     }
 
     /** Gives a key to the next value that is written by a method without key parameters. The array is not copied. */
+    @ApiStatus.Internal
     public void nextKey(byte[] key, int offset, int length) {
         nextKey = key;
         nextKeyOffset = offset;
@@ -140,6 +145,7 @@ public final class RdbWriter {
     }
 
     /** Writes an auxiliary field as {@link RdbVisitor#aux} received it. */
+    @ApiStatus.Internal
     public void aux(byte[] name, byte[] value) throws IOException {
         opcode(OPCODE_AUX);
         bulk(name, 0, name.length);
@@ -422,6 +428,7 @@ public final class RdbWriter {
     }
 
     /** Writes the next consumer with its active time, which the formats before version 11 omit. */
+    @ApiStatus.Internal
     public void streamConsumer(byte[] name, long seenAtMillis, long activeAtMillis, long owned) throws IOException {
         consumeDeclared();
         bulk(name, 0, name.length);
@@ -440,6 +447,7 @@ public final class RdbWriter {
     }
 
     /** Writes the number of the group's entries that XNACK released. Follow with as many {@link #streamNacked} calls. */
+    @ApiStatus.Internal
     public void streamNackedCount(long count) throws IOException {
         if (version.holds(DataFeature.STREAM_NACK)) {
             consumeDeclared();
@@ -451,11 +459,13 @@ public final class RdbWriter {
     }
 
     /** Writes the ID of the next released entry, in release order. */
+    @ApiStatus.Internal
     public void streamNacked(long millis, long sequence) throws IOException {
         streamOwned(millis, sequence);
     }
 
     /** Writes the stream's idempotent producers. The formats before version 13 accept only the default state. */
+    @ApiStatus.Internal
     public void streamIdempotence(RdbIdempotence state) throws IOException {
         if (!version.holds(DataFeature.STREAM_IDEMPOTENCE)) {
             if (!state.isDefault()) {

@@ -3,6 +3,7 @@ package dev.vedette.wire.rdb;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param redis the oldest Redis, or null if Redis lacks the feature
  * @param valkey the oldest Valkey, or null if Valkey lacks the feature
  */
+@ApiStatus.Internal
 public record Requirement(
         String subject,
         @Nullable ServerVersion redis,

@@ -3,9 +3,11 @@ package dev.vedette.wire.rdb;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A server that receives data: a replica, or the target of a converted dump. Patch releases are not distinguished. */
+@ApiStatus.Internal
 public record ServerVersion(Product product, int major, int minor) {
 
     /** The server implementations, whose version numbers are unrelated from 8.0 on. */

@@ -1,0 +1,15 @@
+package dev.vedette.junit5;
+
+import dev.vedette.testkit.DeclaredApi;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class JavaApiTest {
+
+    @Test
+    void theDeclaredApiIsKeptAndTheRestIsInternal() throws IOException {
+        DeclaredApi api = DeclaredApi.of("dev.vedette.junit5", "junit5.txt");
+        api.assertKept();
+        api.assertRestIsInternal();
+    }
+}

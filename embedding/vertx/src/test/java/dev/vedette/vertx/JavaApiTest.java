@@ -1,0 +1,15 @@
+package dev.vedette.vertx;
+
+import dev.vedette.testkit.DeclaredApi;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class JavaApiTest {
+
+    @Test
+    void theDeclaredApiIsKeptAndTheRestIsInternal() throws IOException {
+        DeclaredApi api = DeclaredApi.of("dev.vedette.vertx", "vertx.txt");
+        api.assertKept();
+        api.assertRestIsInternal();
+    }
+}
