@@ -107,7 +107,7 @@ final class UserLines {
         return user;
     }
 
-    /** Returns the directives for a rewrite, without the {@code user} keyword. Omits users that are unchanged from an included file. */
+    /** Returns the directives for a rewrite, without their first word. Omits users that are unchanged from an included file. */
     List<String> describe(Map<String, User> users) {
         List<String> lines = new ArrayList<>();
         users.forEach((name, user) -> {

@@ -620,6 +620,11 @@ public final class Database {
         Expiry.scheduleFieldExpiry(this, key, offset, length);
     }
 
+    /** Returns the number of hashes with field TTLs, estimated if there are many. */
+    public long fieldTtlKeyCount() {
+        return FeatureIndex.countFieldTtls(this);
+    }
+
     /** Returns a key whose value has the feature at the given time, or null. */
     public byte @Nullable [] keyWith(ValueFeature feature, long nowMillis) {
         return content.features.find(this, feature, nowMillis);

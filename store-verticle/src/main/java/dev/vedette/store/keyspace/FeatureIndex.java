@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class FeatureIndex {
 
     private static final int CLEANUP_SIZE_MIN = 1024;
+    private static final int COUNT_SAMPLES = 256;
 
     private final Map<ValueFeature, Set<ByteBuffer>> keys = new EnumMap<>(ValueFeature.class);
     private int additionsUntilCleanup = CLEANUP_SIZE_MIN;
@@ -58,6 +59,16 @@ final class FeatureIndex {
             }
         }
         return null;
+    }
+
+    /** Counts the hashes with field TTLs. Beyond {@link #COUNT_SAMPLES} candidates, the count is an estimate. */
+    static long countFieldTtls(Database database) {
+        Set<ByteBuffer> candidates = database.content().fieldExpiry.keys();
+        long found = candidates.stream()
+                .limit(COUNT_SAMPLES)
+                .filter(name -> uses(database, name, ValueFeature.FIELD_TTL, 0))
+                .count();
+        return candidates.size() <= COUNT_SAMPLES ? found : found * candidates.size() / COUNT_SAMPLES;
     }
 
     private static boolean uses(Database database, ByteBuffer name, ValueFeature feature, long nowMillis) {

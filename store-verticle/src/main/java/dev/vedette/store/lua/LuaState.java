@@ -358,10 +358,14 @@ public final class LuaState implements AutoCloseable {
     /** Runs an incremental GC step of the given size, or a full collection if the state {@link #isLarge}. */
     public void collectGarbage(int steps) {
         if (isLarge()) {
-            Lua.collect(main, Lua.GC_ALL, 0);
+            collectAllGarbage();
         } else {
             Lua.collect(main, Lua.GC_STEP, steps);
         }
+    }
+
+    public void collectAllGarbage() {
+        Lua.collect(main, Lua.GC_ALL, 0);
     }
 
     /** Frees the state and its upcall stubs. It must not be used afterwards. */

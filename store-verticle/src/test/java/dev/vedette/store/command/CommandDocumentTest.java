@@ -44,7 +44,7 @@ class CommandDocumentTest {
                 """
                 # Commands
 
-                A server supports these %d commands. They behave as in Redis 7.0, apart from the [differences](differences.md).
+                A server supports these %d commands. They behave as in Redis or Valkey, apart from the [differences](differences.md).
                 `CommandDocumentTest` generates this page from the command declarations.
 
                 There is no cluster mode: CLUSTER, ASKING, READONLY and READWRITE reply

@@ -64,6 +64,7 @@ final class Sandbox {
         switchLoading = Lua.ref(main);
         variables = Lua.ref(main);
         state.setGlobals();
+        state.collectAllGarbage();
     }
 
     static long defaultMaxBytes() {

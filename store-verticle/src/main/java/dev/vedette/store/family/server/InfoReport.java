@@ -645,6 +645,7 @@ final class InfoReport {
                 out.append(":keys=").append(database.size());
                 out.append(",expires=").append(database.ttlCount());
                 out.append(",avg_ttl=").append(averageTtlMillis(database));
+                out.append(",subexpiry=").append(database.fieldTtlKeyCount());
                 out.append("\r\n");
             }
         }
