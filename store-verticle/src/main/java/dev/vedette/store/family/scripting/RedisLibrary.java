@@ -167,7 +167,7 @@ final class RedisLibrary {
     }
 
     private int checkPermission(long thread) throws LuaError {
-        ScriptRun run = run(thread, "redis.acl_check_cmd");
+        run(thread, "redis.acl_check_cmd");
         Args args = new Args();
         String error = arguments(thread, args);
         if (error != null) {

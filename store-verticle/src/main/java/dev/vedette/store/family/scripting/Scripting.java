@@ -307,7 +307,7 @@ public final class Scripting implements Scripts {
     }
 
     boolean permits(Command command, Args args) {
-        return dispatcher().accessControl().permits(calls.session(), command, args);
+        return dispatcher().accessControl().permits(calls().session(), command, args);
     }
 
     // ------------------------------------------------------------------ the cache
