@@ -181,6 +181,9 @@ class ConfigSetRedisIT {
                 : new String(((Reply.Bulk) pair.get(1)).bytes(), StandardCharsets.ISO_8859_1);
     }
 
+    /** Values that consist of event classes since Redis 8 added {@code o}, {@code c} and {@code a}. */
+    private static final List<String> NEWER_EVENT_CLASSES = List.of("no", "on", "local", "hostname");
+
     /** Returns true if both refuse a value, and our error lists Redis 7.0's choices plus those of newer servers. */
     private static boolean offersMore(String expected, String actual) {
         return expected.contains("one of the following")
@@ -205,7 +208,8 @@ class ConfigSetRedisIT {
                 }
                 compared++;
                 for (String value : REFUSED_ONLY.getOrDefault(name, VALUES)) {
-                    if (DIFFERENT.containsKey(name + " " + value)) {
+                    if (DIFFERENT.containsKey(name + " " + value)
+                            || name.equals("notify-keyspace-events") && NEWER_EVENT_CLASSES.contains(value)) {
                         continue;
                     }
                     String expected = text(ask(redis, "CONFIG", "SET", name, value));

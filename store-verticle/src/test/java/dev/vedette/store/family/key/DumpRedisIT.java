@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.StreamInfoText;
 import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +71,10 @@ class DumpRedisIT {
                 assertEquals(type, ours.command(ascii("TYPE"), name), key::text);
                 if ("stream".equals(type.text())) {
                     streams.put(key, redis.command(all(name)));
-                    assertEquals(streams.get(key), ours.command(all(name)), key::text);
+                    assertEquals(
+                            String.valueOf(streams.get(key)),
+                            StreamInfoText.asInRedis70(ours.command(all(name))),
+                            key::text);
                 }
             }
             redis.command("FLUSHALL");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.StreamInfoText;
 import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
@@ -185,7 +186,8 @@ class DumpRedisIT {
                             .append(ask(server, "OBJECT", "ENCODING", key).text())
                             .append(ask(server, "PEXPIRETIME", key));
                     if (i % 8 == 7) {
-                        seen.append(ask(server, "XINFO", "STREAM", key, "FULL", "COUNT", "0"));
+                        seen.append(
+                                StreamInfoText.asInRedis70(ask(server, "XINFO", "STREAM", key, "FULL", "COUNT", "0")));
                     }
                 }
             }
