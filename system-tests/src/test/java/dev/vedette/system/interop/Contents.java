@@ -85,6 +85,7 @@ final class Contents {
             String type = String.valueOf(types.get(i).text());
             String value = switch (type) {
                 case "hash" -> fields(values.get(i));
+                case "zset" -> scores(values.get(i));
                 case "stream" ->
                     printed(values.get(i), false) + groups(client, keys.get(i).bytes());
                 default -> printed(values.get(i), type.equals("set"));
@@ -93,6 +94,20 @@ final class Contents {
                     database + " " + printed(keys.get(i), false),
                     type + " until " + expiries.get(i).text() + ": " + value);
         }
+    }
+
+    /** Shows each score's exact value, because Redis 7.0 prints more digits than later versions. */
+    private static String scores(Reply withScores) {
+        List<Reply> pairs = withScores.elements();
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < pairs.size(); i += 2) {
+            String score = String.valueOf(pairs.get(i + 1).text()).replace("inf", "Infinity");
+            text.append(printed(pairs.get(i), false))
+                    .append(' ')
+                    .append(Double.parseDouble(score))
+                    .append('\n');
+        }
+        return text.toString();
     }
 
     private static List<Reply> forEach(TestClient client, List<Reply.Bulk> keys, String command) throws IOException {

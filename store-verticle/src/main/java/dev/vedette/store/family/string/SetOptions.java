@@ -146,7 +146,13 @@ final class SetOptions {
 
     /** Returns true if SET has the GET option, and so reads the old value. */
     static boolean reads(Args args) {
-        return last(args, GET) != 0;
+        // Like Redis, count a GET that is in an operand's position too.
+        for (int i = 3; i < args.count(); i++) {
+            if (args.is(i, "get")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static int last(Args args, int wanted) {
