@@ -66,6 +66,10 @@ final class UnusedFeatures {
                 .addClasses(
                         "[Ljava.lang.StackTraceElement;",
                         "com.hazelcast.cluster.ClusterState",
+                        "com.hazelcast.internal.partition.PartitionStateVersionMismatchException",
+                        "com.hazelcast.transaction.TransactionException",
+                        "com.hazelcast.transaction.TransactionNotActiveException",
+                        "com.hazelcast.transaction.TransactionTimedOutException",
                         "java.io.EOFException",
                         "java.io.IOException",
                         "java.net.ConnectException",
