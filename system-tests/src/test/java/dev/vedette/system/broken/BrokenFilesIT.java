@@ -233,7 +233,7 @@ class BrokenFilesIT {
                     Files.deleteIfExists(node.file("stderr"));
                     node.start();
                     int status = exitOrServe(node);
-                    said.add(status + "\n" + node.standardError());
+                    said.add(status + "\n" + node.standardError().replaceFirst("\\(Redis [0-9.]+\\)", "(Redis)"));
                 }
             }
             assertEquals(said.get(Maker.REDIS.ordinal()), said.get(Maker.VEDETTE.ordinal()));

@@ -8,6 +8,7 @@ import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.StreamInfoText;
 import dev.vedette.testkit.TestClient;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -266,7 +267,7 @@ class InteropIT {
         try (TestClient here = first.connect();
                 TestClient there = third.connect()) {
             String[] whole = {"XINFO", "STREAM", "stream:long", "FULL", "COUNT", "0"};
-            assertEquals(here.call(whole), there.call(whole));
+            assertEquals(StreamInfoText.asInRedis70(here.call(whole)), StreamInfoText.asInRedis70(there.call(whole)));
             there.send("XREAD", "BLOCK", "0", "STREAMS", "stream:long", "$");
             third.awaitInfo("clients", "blocked_clients", "1");
             String added = here.text("XADD", "stream:long", "*", "field", "value");

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.StreamInfoText;
 import dev.vedette.testkit.RealRedis;
+import dev.vedette.testkit.StreamInfoText;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.vedette.store;
+package dev.vedette.testkit;
 
 import dev.vedette.wire.resp.Reply;
 import org.jspecify.annotations.Nullable;
