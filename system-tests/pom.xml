@@ -11,6 +11,12 @@
   <name>Vedette: system tests</name>
   <description>Tests of the programs in bin/, together with Redis, client libraries and a browser.</description>
 
+  <properties>
+    <!-- The module has only tests, and so no jar. -->
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
