@@ -139,6 +139,7 @@ final class Sandbox {
 
     /** Pops a compiled library from the main thread's stack and runs it, so that it registers its functions. */
     Outcome load(LuaState.@Nullable Watchdog watchdog) {
+        afterRun(false);
         long main = state.main();
         long thread = state.prepare();
         Lua.moveTo(main, thread, 1);
@@ -154,7 +155,7 @@ final class Sandbox {
         state.callTrusted(switchLoading, loading);
     }
 
-    /** Collects garbage periodically, and after a failed run that left the state large. */
+    /** Counts a run or a compilation. Collects garbage periodically, and after a failed run that left the state large. */
     void afterRun(boolean failed) {
         if (++runs >= GC_PERIOD || failed && state.isLarge()) {
             runs = 0;
