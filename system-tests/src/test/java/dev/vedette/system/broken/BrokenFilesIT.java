@@ -215,7 +215,7 @@ class BrokenFilesIT {
     private static final List<String> WRONG_LINES = List.of(
             "no-such-directive yes",
             "port many",
-            "maxmemory-policy sometimes",
+            "appendfsync sometimes",
             "save 60",
             "appendonly \"yes",
             "replicaof 127.0.0.1",
