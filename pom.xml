@@ -29,6 +29,8 @@
     <module>libraries/rdb</module>
     <module>libraries/net</module>
     <module>libraries/tls</module>
+    <module>libraries/topology</module>
+    <module>libraries/consensus</module>
     <module>libraries/bus</module>
     <module>libraries/metrics</module>
     <module>libraries/config</module>
@@ -54,6 +56,8 @@
     <!-- Overrides the BOM for vertx-core only, because vertx-web is not available at this later patch version. -->
     <vertx.core.version>5.2.5</vertx.core.version>
     <netty.version>4.2.22.Final</netty.version>
+    <ratis.version>3.3.0</ratis.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <errorprone.version>2.49.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <archunit.version>1.5.0</archunit.version>
@@ -89,6 +93,8 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-consensus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId><version>${project.version}</version></dependency>
@@ -108,6 +114,11 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.10.0</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.10</version></dependency>
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${slf4j.version}</version></dependency>
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>
       <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>7.9.0.RELEASE</version></dependency>

@@ -22,6 +22,8 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-consensus</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-acl</artifactId></dependency>

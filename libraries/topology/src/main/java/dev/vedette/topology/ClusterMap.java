@@ -1,0 +1,166 @@
+package dev.vedette.topology;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one document that the voters agree on. It changes only through {@link MapRules#apply}.
+ *
+ * @param currentEpoch the highest epoch that any shard has had
+ * @param sharded true in cluster mode; false for a replication group, which is one shard without routing
+ * @param nodes by node id, sorted
+ * @param shards by shard id, sorted
+ * @param voters the voters' ids or addresses, for display only; the Raft configuration is authoritative
+ */
+public record ClusterMap(
+        String clusterId,
+        long version,
+        long currentEpoch,
+        boolean sharded,
+        WriteQuorum writeQuorum,
+        Map<String, Node> nodes,
+        Map<String, Shard> shards,
+        List<SlotMark> marks,
+        List<Migration> migrations,
+        List<String> voters) {
+
+    /** A group that is founded again starts at the next multiple of this, which the lost group cannot have reached. */
+    public static final long VERSIONS_PER_GENERATION = 1_000_000_000_000L;
+
+    private static final long EPOCHS_PER_GENERATION = 1_000_000_000L;
+
+    public ClusterMap {
+        nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
+        shards = Collections.unmodifiableMap(new TreeMap<>(shards));
+        marks = List.copyOf(marks);
+        migrations = List.copyOf(migrations);
+        voters = List.copyOf(voters);
+        for (Node node : nodes.values()) {
+            if (!shards.containsKey(node.shardId())) {
+                throw new IllegalArgumentException("Node " + node.id() + " belongs to an unknown shard");
+            }
+        }
+        for (Shard shard : shards.values()) {
+            if (!nodes.containsKey(shard.leader().nodeId())) {
+                throw new IllegalArgumentException("Shard " + shard.id() + " is led by an unknown node");
+            }
+        }
+    }
+
+    /**
+     * Returns the first map of a replication group. Its only shard has the cluster's id.
+     *
+     * @param serving true if the master is already serving clients and continues to do so
+     * @param expectedNodes how many nodes are known to support quorum mode, including the master
+     * @param epoch the first epoch; raised to 1 if it is lower
+     */
+    public static ClusterMap ofGroup(
+            String clusterId,
+            WriteQuorum quorum,
+            Leader master,
+            Endpoint endpoint,
+            boolean serving,
+            int expectedNodes,
+            long epoch) {
+        Shard.Phase phase = serving ? Shard.Phase.ACTIVATING : Shard.Phase.FOUNDING;
+        return first(
+                clusterId,
+                false,
+                quorum,
+                Shard.of(clusterId, 1, Math.max(1, epoch), master, phase, quorum.minInSync(expectedNodes)),
+                endpoint);
+    }
+
+    /** Returns the map of a cluster-mode node that has met no other node. */
+    public static ClusterMap ofLoneNode(
+            String clusterId, String shardId, WriteQuorum quorum, Leader self, Endpoint endpoint) {
+        Shard.Phase phase = quorum.enabled() ? Shard.Phase.FOUNDING : Shard.Phase.OFF;
+        return first(clusterId, true, quorum, Shard.of(shardId, 1, 1, self, phase, quorum.minInSync(1)), endpoint);
+    }
+
+    private static ClusterMap first(
+            String clusterId, boolean sharded, WriteQuorum quorum, Shard shard, Endpoint endpoint) {
+        Leader leader = shard.leader();
+        Node node = Node.registered(leader.nodeId(), endpoint, shard.id(), leader.startId(), 1);
+        return new ClusterMap(
+                clusterId,
+                1,
+                shard.epoch(),
+                sharded,
+                quorum,
+                Map.of(node.id(), node),
+                Map.of(shard.id(), shard),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    /**
+     * Returns the first map of a group that replaces one whose majority is lost. Nodes that have seen it ignore every
+     * map of the former group, and no change computed from such a map applies to it.
+     */
+    public ClusterMap refounded(long generation) {
+        if (generation <= generation()) {
+            throw new IllegalArgumentException("Generation " + generation + " is not newer than the map's");
+        }
+        long next = generation * VERSIONS_PER_GENERATION;
+        long epoch = currentEpoch + (generation - generation()) * EPOCHS_PER_GENERATION;
+        Map<String, Shard> renewed = new TreeMap<>();
+        shards.forEach((id, shard) -> renewed.put(id, shard.withVersion(next)));
+        return new ClusterMap(
+                clusterId, next, epoch, sharded, writeQuorum, nodes, renewed, marks, List.of(), List.of());
+    }
+
+    /** Returns 0, or the generation given to the latest {@link #refounded}. */
+    public long generation() {
+        return version / VERSIONS_PER_GENERATION;
+    }
+
+    /** Returns true for the last map of a replication group that has left quorum mode. */
+    public boolean released() {
+        return !sharded && !writeQuorum.enabled();
+    }
+
+    /** Returns the node's shard, or null if the node is not in the map. */
+    public @Nullable Shard shardOf(String nodeId) {
+        Node node = nodes.get(nodeId);
+        return node == null ? null : shards.get(node.shardId());
+    }
+
+    /** Returns the shard of a replication group. */
+    public Shard onlyShard() {
+        return shards.values().iterator().next();
+    }
+
+    public Node masterOf(Shard shard) {
+        return Objects.requireNonNull(nodes.get(shard.leader().nodeId()));
+    }
+
+    /** Returns the shard's nodes other than its master. */
+    public List<Node> replicasOf(Shard shard) {
+        return nodes.values().stream()
+                .filter(node -> node.shardId().equals(shard.id()) && !shard.ledBy(node.id()))
+                .toList();
+    }
+
+    /** Returns a new array with the owner of each slot, or null where a slot has none. */
+    public @Nullable Shard[] slotOwners() {
+        @Nullable Shard[] owners = new Shard[SlotSet.SLOTS];
+        for (Shard shard : shards.values()) {
+            shard.slots().ranges().forEach(range -> Arrays.fill(owners, range.first(), range.last() + 1, shard));
+        }
+        return owners;
+    }
+
+    public @Nullable Migration migration(String id) {
+        return migrations.stream()
+                .filter(migration -> migration.id().equals(id))
+                .findAny()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.vedette.topology;
+
+/**
+ * The address that a data node announces.
+ *
+ * @param port the plaintext port, or 0
+ * @param tlsPort the TLS port, or 0
+ * @param clusterPort the port of the node's voter in cluster mode, or 0
+ * @param hostname the host name announced to cluster clients, or empty
+ */
+public record Endpoint(String host, int port, int tlsPort, int clusterPort, String hostname) {
+
+    public static Endpoint of(String host, int port) {
+        return new Endpoint(host, port, 0, 0, "");
+    }
+
+    /** Returns the port for this kind of connection, or the other port if the node has only that one. */
+    public int portFor(boolean tls) {
+        return (tls && tlsPort != 0) || port == 0 ? tlsPort : port;
+    }
+
+    public boolean sameAddress(Endpoint other) {
+        return host.equals(other.host) && portFor(false) == other.portFor(false);
+    }
+
+    @Override
+    public String toString() {
+        return host + ":" + portFor(false);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.vedette.topology;
+
+import java.util.List;
+
+/**
+ * A change of the map. The simple name of each record is its type in the Raft log, so do not rename one.
+ *
+ * <p>A proposal can be delayed or repeated. A change that does not compare and set must therefore come from the Raft
+ * leader itself, or be wrapped in {@link Submit}.
+ */
+public sealed interface MapChange {
+
+    /**
+     * Records a node's start or new address. A replication group also admits unknown nodes this way.
+     *
+     * @param previousStartId the start id in the newest map that the node has seen, or empty if it was not listed
+     */
+    record Register(String nodeId, String startId, String previousStartId, Endpoint endpoint) implements MapChange {}
+
+    /** Replaces the in-sync set. Only the master proposes this. */
+    record SetInSync(String shardId, long shardVersion, List<Copy> inSync) implements MapChange {
+        public SetInSync {
+            inSync = List.copyOf(inSync);
+        }
+    }
+
+    /**
+     * Starts a new epoch, and aborts the shard's migrations.
+     *
+     * @param offset the new master's reported replication offset
+     * @param unavailable copies to drop from the in-sync set, in this order, while it stays large enough
+     * @param force promote a copy that may lack confirmed writes; it becomes the only member of the set
+     */
+    record Promote(String shardId, long shardVersion, Leader leader, long offset, List<Copy> unavailable, boolean force)
+            implements MapChange {
+        public Promote {
+            unavailable = List.copyOf(unavailable);
+        }
+    }
+
+    /**
+     * Applies a node's request at most once, and records the outcome in that node's entry. A node submits one request at
+     * a time and numbers them from 1 after each start.
+     */
+    record Submit(String nodeId, String startId, long sequence, MapChange change) implements MapChange {}
+
+    record SetWriteQuorum(WriteQuorum quorum) implements MapChange {}
+
+    record SetVoters(List<String> voters) implements MapChange {
+        public SetVoters {
+            voters = List.copyOf(voters);
+        }
+    }
+
+    /** Removes a node. Its copy stays in the in-sync set until the master removes it. */
+    record Forget(String nodeId) implements MapChange {}
+
+    /** Adds a lone node to a cluster, as the master of a new shard with those of its slots that have no owner. */
+    record Join(Leader node, Endpoint endpoint, String shardId, SlotSet slots) implements MapChange {}
+
+    /** Moves a node to the shard of this master. An empty master takes its replicas along. */
+    record Replicate(String nodeId, String masterId) implements MapChange {}
+
+    record SetFailed(String nodeId, boolean failed) implements MapChange {}
+
+    record AddSlots(String shardId, SlotSet slots) implements MapChange {}
+
+    record DeleteSlots(SlotSet slots) implements MapChange {}
+
+    /** CLUSTER SETSLOT with MIGRATING or IMPORTING. */
+    record MarkSlot(SlotMark mark) implements MapChange {}
+
+    /** CLUSTER SETSLOT with STABLE. */
+    record UnmarkSlot(int slot, String shardId) implements MapChange {}
+
+    /** CLUSTER SETSLOT with NODE. Also removes the slot's marks. */
+    record AssignSlot(int slot, String shardId) implements MapChange {}
+
+    record BeginMigration(Migration migration, long sourceVersion, long targetVersion) implements MapChange {}
+
+    /** Gives the slots to the target, whose replicas must have reached {@code targetOffset} to be promoted. */
+    record CommitMigration(String id, long targetOffset) implements MapChange {}
+
+    record AbortMigration(String id) implements MapChange {}
+}

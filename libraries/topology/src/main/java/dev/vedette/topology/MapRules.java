@@ -1,0 +1,68 @@
+package dev.vedette.topology;
+
+import static dev.vedette.topology.Draft.require;
+
+/** The only way in which a map changes. Every voter applies the same changes in the same order. */
+public final class MapRules {
+
+    private MapRules() {}
+
+    /** Applies a change. The version increases by one if anything changed. */
+    public static Outcome apply(ClusterMap map, MapChange change) {
+        try {
+            require(!map.released(), "Quorum mode has been turned off");
+            return new Outcome(draft(map, change).build(), null);
+        } catch (Draft.Refused refused) {
+            return new Outcome(map, refused.getMessage());
+        }
+    }
+
+    private static Draft draft(ClusterMap map, MapChange change) {
+        Draft draft = new Draft(map);
+        switch (change) {
+            case MapChange.Submit submit -> {
+                return submit(draft, submit);
+            }
+            case MapChange.Register register -> NodeRules.register(draft, register);
+            case MapChange.Forget forget -> NodeRules.forget(draft, forget.nodeId());
+            case MapChange.Join join -> NodeRules.join(draft, join);
+            case MapChange.Replicate replicate -> NodeRules.replicate(draft, replicate);
+            case MapChange.SetFailed failed ->
+                draft.put(draft.node(failed.nodeId()).withFailed(failed.failed()));
+            case MapChange.SetVoters voters -> draft.voters = voters.voters();
+            case MapChange.SetInSync inSync -> ShardRules.setInSync(draft, inSync);
+            case MapChange.Promote promote -> {
+                ShardRules.promote(draft, promote);
+                NodeRules.removeReplaced(draft);
+            }
+            case MapChange.SetWriteQuorum quorum -> ShardRules.setWriteQuorum(draft, quorum.quorum());
+            case MapChange.AddSlots add -> SlotRules.add(draft, add);
+            case MapChange.DeleteSlots delete -> SlotRules.delete(draft, delete.slots());
+            case MapChange.MarkSlot mark -> SlotRules.mark(draft, mark.mark());
+            case MapChange.UnmarkSlot unmark -> SlotRules.unmark(draft, unmark.slot(), unmark.shardId());
+            case MapChange.AssignSlot assign -> SlotRules.assign(draft, assign);
+            case MapChange.BeginMigration begin -> SlotRules.begin(draft, begin);
+            case MapChange.CommitMigration commit -> SlotRules.commit(draft, commit);
+            case MapChange.AbortMigration abort -> SlotRules.abort(draft, abort.id());
+        }
+        return draft;
+    }
+
+    private static Draft submit(Draft unchanged, MapChange.Submit submit) {
+        Node sender = unchanged.node(submit.nodeId());
+        require(sender.startId().equals(submit.startId()), "The node has restarted since it sent this request");
+        require(submit.sequence() > sender.lastSequence(), "This request has already been applied");
+        Draft draft = unchanged;
+        String refusal = "";
+        try {
+            draft = draft(unchanged.base, submit.change());
+        } catch (Draft.Refused refused) {
+            refusal = String.valueOf(refused.getMessage());
+        }
+        Node after = draft.nodes.get(sender.id());
+        if (after != null) {
+            draft.put(after.withOutcome(submit.sequence(), refusal));
+        }
+        return draft;
+    }
+}

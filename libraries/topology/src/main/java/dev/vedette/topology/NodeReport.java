@@ -1,0 +1,54 @@
+package dev.vedette.topology;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A data node's reply to a voter.
+ *
+ * @param sequence changes whenever a field other than {@code offset} and {@code blockedMs} does
+ * @param wantedQuorum the node's {@code write-quorum} directive
+ * @param serving true if the node serves clients as a plain master, without a map
+ * @param clusterId the cluster of the node's newest map, or empty if it has none
+ * @param mapVersion the version of that map, or 0
+ * @param fence the lowest generation whose maps the node still accepts
+ * @param leadingEpoch the epoch in which the node is the master, or 0
+ * @param offset the node's replication offset
+ * @param priority its {@code replica-priority}; 0 means never to promote it automatically
+ * @param loading true while it loads a dataset
+ * @param blockedMs for how long it has been unable to commit as the master, or 0
+ * @param founding the founding that it has accepted, if any
+ * @param proposals the changes that it wants; it repeats each until a map shows the outcome
+ */
+public record NodeReport(
+        long sequence,
+        String nodeId,
+        String startId,
+        String copyId,
+        Endpoint endpoint,
+        WriteQuorum wantedQuorum,
+        boolean serving,
+        String clusterId,
+        long mapVersion,
+        long fence,
+        long leadingEpoch,
+        long offset,
+        int priority,
+        boolean loading,
+        long blockedMs,
+        @Nullable Founding founding,
+        List<MapChange> proposals) {
+
+    public NodeReport {
+        proposals = List.copyOf(proposals);
+    }
+
+    public Copy copy() {
+        return new Copy(nodeId, copyId);
+    }
+
+    /** Returns how a shard would name this node as its master. */
+    public Leader asLeader() {
+        return new Leader(nodeId, startId, copyId);
+    }
+}

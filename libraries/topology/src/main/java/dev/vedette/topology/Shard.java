@@ -1,0 +1,73 @@
+package dev.vedette.topology;
+
+import java.util.List;
+
+/**
+ * A replication group in the map.
+ *
+ * @param version the map version of the shard's last change; changes name it to compare and set
+ * @param epoch increases with each promotion, and is unique across the shards of a map
+ * @param inSync the copies that have every confirmed write, sorted; always includes the leader's
+ * @param minInSync the size below which the in-sync set never shrinks
+ * @param minOffset the replication offset at which the last slot import was complete
+ */
+public record Shard(
+        String id,
+        long version,
+        long epoch,
+        Leader leader,
+        Phase phase,
+        List<Copy> inSync,
+        int minInSync,
+        SlotSet slots,
+        long minOffset) {
+
+    /** How far the shard has got with quorum mode. Only ENFORCED carries the guarantee. */
+    public enum Phase {
+        /** No write quorum. */
+        OFF,
+        /** Started with a write quorum. The master serves no keys until the in-sync set is large enough. */
+        FOUNDING,
+        /** The write quorum was enabled at run time. The master keeps serving while the in-sync set grows. */
+        ACTIVATING,
+        ENFORCED
+    }
+
+    public Shard {
+        inSync = inSync.stream().distinct().sorted().toList();
+    }
+
+    /** Returns a shard without a slot, whose only copy is the leader's. */
+    static Shard of(String id, long version, long epoch, Leader leader, Phase phase, int minInSync) {
+        return new Shard(id, version, epoch, leader, phase, List.of(leader.copy()), minInSync, SlotSet.EMPTY, 0);
+    }
+
+    public boolean ledBy(String nodeId) {
+        return leader.nodeId().equals(nodeId);
+    }
+
+    /** Returns true if this copy, at this replication offset, may be promoted without force. */
+    public boolean mayPromote(Copy copy, long offset) {
+        return phase == Phase.ENFORCED ? inSync.contains(copy) : offset >= minOffset || ledBy(copy.nodeId());
+    }
+
+    Shard withVersion(long value) {
+        return new Shard(id, value, epoch, leader, phase, inSync, minInSync, slots, minOffset);
+    }
+
+    Shard withLeader(long newEpoch, Leader value) {
+        return new Shard(id, version, newEpoch, value, phase, inSync, minInSync, slots, minOffset);
+    }
+
+    Shard withInSync(Phase newPhase, List<Copy> copies, int minimum) {
+        return new Shard(id, version, epoch, leader, newPhase, copies, minimum, slots, minOffset);
+    }
+
+    Shard withSlots(SlotSet value) {
+        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, value, minOffset);
+    }
+
+    Shard withMinOffset(long value) {
+        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, slots, value);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.vedette.topology;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A set of hash slots. The constructor sorts and merges the ranges. */
+public record SlotSet(List<SlotRange> ranges) {
+
+    public static final int SLOTS = 16384;
+    public static final SlotSet EMPTY = new SlotSet(List.of());
+
+    public SlotSet {
+        ranges = rangesOf(bitsOf(ranges));
+    }
+
+    public static SlotSet of(int first, int last) {
+        return new SlotSet(List.of(new SlotRange(first, last)));
+    }
+
+    public static SlotSet of(BitSet slots) {
+        return new SlotSet(rangesOf(slots));
+    }
+
+    /** Returns a new bit set that the caller may modify. */
+    public BitSet bits() {
+        return bitsOf(ranges);
+    }
+
+    public boolean isEmpty() {
+        return ranges.isEmpty();
+    }
+
+    public int size() {
+        return ranges.stream().mapToInt(SlotRange::size).sum();
+    }
+
+    /** Returns the lowest slot. The set must not be empty. */
+    public int first() {
+        return ranges.getFirst().first();
+    }
+
+    /** Takes time proportional to the number of ranges. */
+    public boolean contains(int slot) {
+        return ranges.stream().anyMatch(range -> range.first() <= slot && slot <= range.last());
+    }
+
+    public SlotSet plus(SlotSet other) {
+        BitSet bits = bits();
+        bits.or(other.bits());
+        return of(bits);
+    }
+
+    public SlotSet minus(SlotSet other) {
+        BitSet bits = bits();
+        bits.andNot(other.bits());
+        return of(bits);
+    }
+
+    public SlotSet intersection(SlotSet other) {
+        BitSet bits = bits();
+        bits.and(other.bits());
+        return of(bits);
+    }
+
+    /** Formats the set as CLUSTER NODES does. */
+    @Override
+    public String toString() {
+        return ranges.stream().map(SlotRange::toString).collect(Collectors.joining(" "));
+    }
+
+    private static BitSet bitsOf(List<SlotRange> ranges) {
+        BitSet bits = new BitSet();
+        ranges.forEach(range -> bits.set(range.first(), range.last() + 1));
+        return bits;
+    }
+
+    private static List<SlotRange> rangesOf(BitSet bits) {
+        List<SlotRange> ranges = new ArrayList<>();
+        for (int first = bits.nextSetBit(0); first >= 0; ) {
+            int end = bits.nextClearBit(first);
+            ranges.add(new SlotRange(first, end - 1));
+            first = bits.nextSetBit(end);
+        }
+        return List.copyOf(ranges);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.vedette.topology.quorum;
+
+import dev.vedette.topology.Copy;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Shard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a master commits, and how it maintains the in-sync set.
+ *
+ * <p>Invariant: the master waits for every copy that the newest map lists or that a future map can list. Those are the
+ * members, the copies in its pending proposal, and the candidates that it may propose next.
+ */
+final class InSyncRules {
+
+    /** A replica at most this far behind becomes a candidate. Replies then wait while it closes the gap. */
+    private static final long NEARLY_CAUGHT_UP_BYTES = 1 << 20;
+
+    private InSyncRules() {}
+
+    static Leadership step(Leadership before, Shard shard, QuorumEvent event, long nowMs, long streamEnd) {
+        MapChange.SetInSync proposal = before.proposal();
+        if (proposal != null && proposal.shardVersion() != shard.version()) {
+            proposal = null;
+        }
+        Map<Copy, Progress> replicas = new TreeMap<>(before.replicas());
+        record(replicas, shard, event, nowMs, streamEnd);
+        review(replicas, shard, proposal, nowMs, streamEnd);
+        if (proposal == null) {
+            proposal = propose(replicas, shard, nowMs);
+        }
+
+        long lowest = streamEnd;
+        boolean late = false;
+        for (Map.Entry<Copy, Progress> replica : replicas.entrySet()) {
+            Progress progress = replica.getValue();
+            if (progress.candidate() || listed(replica.getKey(), shard, proposal)) {
+                lowest = Math.min(lowest, progress.acked());
+                late |= !progress.responsive(nowMs);
+            }
+        }
+        boolean tooFew =
+                shard.phase() != Shard.Phase.ACTIVATING && shard.inSync().size() < shard.minInSync();
+        Blocker blocker = tooFew
+                ? Blocker.TOO_FEW_COPIES
+                : !late ? null : proposal == null ? Blocker.REPLICAS_UNRESPONSIVE : Blocker.WAITING_FOR_VOTERS;
+        return new Leadership(
+                replicas,
+                proposal,
+                tooFew ? before.committed() : Math.max(before.committed(), lowest),
+                blocker,
+                before.blocker() == null ? nowMs : before.blockedSinceMs());
+    }
+
+    private static void record(
+            Map<Copy, Progress> replicas, Shard shard, QuorumEvent event, long nowMs, long streamEnd) {
+        for (Copy member : shard.inSync()) {
+            if (!member.equals(shard.leader().copy())) {
+                replicas.computeIfAbsent(member, _ -> Progress.unknown(nowMs, streamEnd));
+            }
+        }
+        if (event instanceof QuorumEvent.Acked(Copy copy, long epoch, long offset)) {
+            if (epoch != shard.epoch() || shard.ledBy(copy.nodeId()) || offset > streamEnd) {
+                return;
+            }
+            // A node has one copy at a time, so its other copies no longer exist.
+            replicas.replaceAll((other, progress) ->
+                    other.nodeId().equals(copy.nodeId()) && !other.equals(copy) ? progress.disconnected() : progress);
+            replicas.put(
+                    copy,
+                    replicas.getOrDefault(copy, Progress.unknown(nowMs, streamEnd))
+                            .acknowledged(offset));
+        } else if (event instanceof QuorumEvent.LinkClosed(Copy copy)) {
+            replicas.computeIfPresent(copy, (_, progress) -> progress.disconnected());
+        }
+    }
+
+    /** Renews deadlines, starts and stops waiting for candidates, and forgets unlisted replicas that have left. */
+    private static void review(
+            Map<Copy, Progress> replicas,
+            Shard shard,
+            MapChange.@Nullable SetInSync proposal,
+            long nowMs,
+            long streamEnd) {
+        replicas.entrySet()
+                .removeIf(replica -> replica.getValue().closed() && !listed(replica.getKey(), shard, proposal));
+        replicas.replaceAll((copy, former) -> {
+            Progress progress = former.at(nowMs, streamEnd);
+            if (listed(copy, shard, proposal) || !progress.responsive(nowMs)) {
+                return progress.candidate() ? progress.joiningAt(-1) : progress;
+            }
+            boolean near = streamEnd - progress.acked() <= NEARLY_CAUGHT_UP_BYTES;
+            return near && !progress.candidate() ? progress.joiningAt(streamEnd) : progress;
+        });
+    }
+
+    /**
+     * Adds the candidates that have caught up. Removes the unresponsive members only if enough responsive copies remain,
+     * because the master itself may be the one that is cut off.
+     */
+    private static MapChange.@Nullable SetInSync propose(Map<Copy, Progress> replicas, Shard shard, long nowMs) {
+        List<Copy> added = new ArrayList<>(0);
+        List<Copy> unresponsive = new ArrayList<>(0);
+        replicas.forEach((copy, progress) -> {
+            if (progress.candidate() && progress.acked() >= progress.joinOffset()) {
+                added.add(copy);
+            } else if (!progress.responsive(nowMs) && shard.inSync().contains(copy)) {
+                unresponsive.add(copy);
+            }
+        });
+        if (added.isEmpty() && unresponsive.isEmpty()) {
+            return null;
+        }
+        Set<Copy> next = new TreeSet<>(shard.inSync());
+        for (Copy copy : added) {
+            next.removeIf(former -> former.nodeId().equals(copy.nodeId()));
+            next.add(copy);
+        }
+        unresponsive.retainAll(next);
+        if (shard.phase() != Shard.Phase.ENFORCED || next.size() - unresponsive.size() >= shard.minInSync()) {
+            unresponsive.forEach(next::remove);
+        }
+        List<Copy> inSync = List.copyOf(next);
+        return inSync.equals(shard.inSync()) ? null : new MapChange.SetInSync(shard.id(), shard.version(), inSync);
+    }
+
+    private static boolean listed(Copy copy, Shard shard, MapChange.@Nullable SetInSync proposal) {
+        return shard.inSync().contains(copy)
+                || (proposal != null && proposal.inSync().contains(copy));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.vedette.topology.quorum;
+
+import dev.vedette.topology.Copy;
+import dev.vedette.topology.MapChange;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A master's state during one epoch.
+ *
+ * @param proposal the change of the in-sync set whose outcome is unknown, if any
+ * @param committed the highest offset that every awaited copy has acknowledged, or -1
+ * @param blockedSinceMs when {@code blocker} last changed from null
+ */
+public record Leadership(
+        Map<Copy, Progress> replicas,
+        MapChange.@Nullable SetInSync proposal,
+        long committed,
+        @Nullable Blocker blocker,
+        long blockedSinceMs) {
+
+    static final Leadership NEW = new Leadership(Map.of(), null, -1, null, 0);
+}

@@ -1,0 +1,108 @@
+package dev.vedette.topology.quorum;
+
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Leader;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.Shard;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules of a data node, as a pure function. The role follows from the newest map:
+ *
+ * <table>
+ *   <caption>Roles</caption>
+ *   <tr><th>The map<th>Role
+ *   <tr><td>is the last of a group that left quorum mode<td>Released
+ *   <tr><td>does not show this start<td>Waiting
+ *   <tr><td>names this node, start and copy as the master<td>Leading
+ *   <tr><td>names an earlier start or copy of this node<td>Waiting
+ *   <tr><td>names another node<td>Following
+ * </table>
+ *
+ * <p>The caller holds replies until their offset is committed, and gives each read an offset that was added to the stream
+ * after the read arrived.
+ */
+public final class QuorumRules {
+
+    /** The next state, and the effects to perform in order. */
+    public record Step(QuorumState state, List<QuorumEffect> effects) {}
+
+    private QuorumRules() {}
+
+    /**
+     * Handles one event.
+     *
+     * @param nowMs a monotonic clock; it affects only how soon a replica is removed, never safety
+     * @param streamEnd the node's replication offset, including every change that it has made or applied
+     */
+    public static Step step(QuorumState state, QuorumEvent event, long nowMs, long streamEnd) {
+        List<QuorumEffect> effects = new ArrayList<>(2);
+        Leader self = state.self();
+        Endpoint endpoint = state.endpoint();
+        ClusterMap map = state.map();
+        long fence = state.fence();
+        boolean otherCluster = false;
+        switch (event) {
+            case QuorumEvent.MapReceived received
+            when state.accepts(received.map()) -> {
+                otherCluster =
+                        map != null && !map.clusterId().equals(received.map().clusterId());
+                map = received.map();
+                effects.add(new QuorumEffect.MapAccepted(map));
+            }
+            case QuorumEvent.MapAdopted adopted -> {
+                otherCluster = true;
+                map = adopted.map();
+                effects.add(new QuorumEffect.MapAccepted(map));
+            }
+            case QuorumEvent.CopyReplaced replaced ->
+                self = new Leader(self.nodeId(), self.startId(), replaced.copyId());
+            case QuorumEvent.EndpointChanged changed -> endpoint = changed.endpoint();
+            case QuorumEvent.Fenced fenced -> fence = Math.max(fence, fenced.generation());
+            default -> {}
+        }
+
+        Role role = roleOf(self, map);
+        Leadership leadership = state.leadership();
+        if (otherCluster || !role.equals(state.role())) {
+            effects.add(new QuorumEffect.RoleChanged(role));
+            leadership = Leadership.NEW;
+        }
+        Shard shard = map == null ? null : map.shardOf(self.nodeId());
+        if (role instanceof Role.Leading && shard != null && shard.phase() != Shard.Phase.OFF) {
+            long before = leadership.committed();
+            leadership = InSyncRules.step(leadership, shard, event, nowMs, streamEnd);
+            if (leadership.committed() > before) {
+                effects.add(new QuorumEffect.Committed(shard.epoch(), leadership.committed()));
+            }
+        } else {
+            leadership = Leadership.NEW;
+        }
+        return new Step(new QuorumState(self, endpoint, map, otherCluster ? 0 : fence, role, leadership), effects);
+    }
+
+    private static Role roleOf(Leader self, @Nullable ClusterMap map) {
+        if (map == null) {
+            return new Role.Waiting();
+        }
+        if (map.released()) {
+            Shard last = map.onlyShard();
+            return new Role.Released(
+                    last.ledBy(self.nodeId()) ? null : map.masterOf(last).endpoint());
+        }
+        Node listed = map.nodes().get(self.nodeId());
+        Shard shard = map.shardOf(self.nodeId());
+        if (listed == null || shard == null || !listed.startId().equals(self.startId())) {
+            return new Role.Waiting();
+        }
+        if (shard.leader().equals(self)) {
+            return new Role.Leading(shard.epoch());
+        }
+        return shard.ledBy(self.nodeId())
+                ? new Role.Waiting()
+                : new Role.Following(shard.epoch(), map.masterOf(shard).endpoint());
+    }
+}
