@@ -103,7 +103,7 @@ public final class StoreServer {
      */
     public StoreServer(ServerConfig config, NodeFacts facts, ServerEnvironment environment, System.Logger log)
             throws FatalConfigException {
-        Keyspace keyspace = Keyspace.of(config.getInt("databases"), EmptyValues::of);
+        Keyspace keyspace = EmptyValues.keyspace(config.getBool("cluster-enabled"), config.getInt("databases"));
         ChangeStream changes = new ChangeStream(environment::changed);
         Clock clock = new Clock(keyspace, environment::nowMillis, environment::dataClockOffsetMillis, environment);
         instance = new Instance(config, log, clock, ReplicationState.newReplid());

@@ -8,7 +8,6 @@ import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
@@ -145,7 +144,7 @@ public final class Call extends Request {
         int count = Math.min(left, PREFETCH_BATCH);
         for (int k = 0; k < count; k++) {
             int key = i + k * step;
-            prefetchHashes[k] = KeyHash.of(args.array(key), args.offset(key), args.length(key));
+            prefetchHashes[k] = database.hash(args.array(key), args.offset(key), args.length(key));
         }
         database.prefetch(prefetchHashes, count, null);
         prefetchedTo = i + count * step;

@@ -42,12 +42,13 @@ final class IoLoop {
             Mailbox.Reader orders,
             Mailbox.Writer reports,
             Doorbell store,
-            CommandTable<Command> commands) {
+            CommandTable<Command> commands,
+            boolean bySlot) {
         this.eventLoop = eventLoop;
         this.orders = orders;
         this.reports = reports;
         this.store = store;
-        this.encoder = new ParsedRead.Encoder(commands);
+        this.encoder = new ParsedRead.Encoder(commands, bySlot);
     }
 
     EventLoop eventLoop() {

@@ -112,8 +112,8 @@ final class Lookahead {
     }
 
     /** Returns the hash of the first argument, which is the key for most commands. */
-    static long keyHash(Args args) {
-        return args.count() > 1 ? KeyHash.of(args.array(1), args.offset(1), args.length(1)) : 0;
+    static long keyHash(Args args, boolean bySlot) {
+        return args.count() > 1 ? Database.hash(bySlot, args.array(1), args.offset(1), args.length(1)) : 0;
     }
 
     private void add(RequestParser parser, int start) {
@@ -138,8 +138,9 @@ final class Lookahead {
         }
         // Consecutive commands often use the same key.
         int distinct = 0;
+        boolean bySlot = database.keyspace().isBySlot();
         for (int i = 0; i < count; i++) {
-            long hash = prepared ? hashes[i] : keyHash(commands[i]);
+            long hash = prepared ? hashes[i] : keyHash(commands[i], bySlot);
             if (distinct == 0 || hash != hashes[distinct - 1]) {
                 hashes[distinct++] = hash;
             }

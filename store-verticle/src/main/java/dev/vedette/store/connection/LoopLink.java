@@ -60,7 +60,7 @@ final class LoopLink {
         Mailbox.Ends in = Mailbox.open();
         this.keyspace = keyspace;
         this.storeLoop = storeLoop;
-        this.loop = new IoLoop(ioLoop, out.reader(), in.writer(), storeBell, commands);
+        this.loop = new IoLoop(ioLoop, out.reader(), in.writer(), storeBell, commands, keyspace.isBySlot());
         this.bell = new Doorbell(ioLoop, out.reader()::hasMail, loop::readOrders);
         this.orders = out.writer();
         this.reports = in.reader();

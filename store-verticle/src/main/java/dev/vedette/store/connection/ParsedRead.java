@@ -130,8 +130,10 @@ final class ParsedRead {
         private final CommandTable<Command> commands;
         private final RequestParser parser = new RequestParser(new SmallArguments());
         private final Args args = new Args();
+        private final boolean bySlot;
 
-        Encoder(CommandTable<Command> commands) {
+        Encoder(CommandTable<Command> commands, boolean bySlot) {
+            this.bySlot = bySlot;
             this.commands = commands;
         }
 
@@ -160,7 +162,7 @@ final class ParsedRead {
                 if (command == null || at + COMMAND_BYTES + ARGUMENT_BYTES * args.count() > limit) {
                     break;
                 }
-                LONGS.set(page, at, Lookahead.keyHash(args));
+                LONGS.set(page, at, Lookahead.keyHash(args, bySlot));
                 INTS.set(page, at + 8, command.number());
                 INTS.set(page, at + 12, parser.next());
                 INTS.set(page, at + 16, args.count());

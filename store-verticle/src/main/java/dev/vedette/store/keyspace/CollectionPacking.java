@@ -40,7 +40,7 @@ final class CollectionPacking {
      */
     private final Deque<byte[]> waiting = new ArrayDeque<>(0);
 
-    /** Open counters, indexed by the low bits of the key's hash. Each holds a 24-bit hash tag and an 8-bit count. */
+    /** Open counters, indexed by some bits of the key's hash. Each holds a 24-bit hash tag and an 8-bit count. */
     private int[] counters = {};
 
     private long periodMillis;
@@ -70,7 +70,7 @@ final class CollectionPacking {
         if (counters.length == 0) {
             counters = new int[COUNTERS];
         }
-        int index = (int) hash & COUNTERS - 1;
+        int index = (int) hash >>> HashSlot.BITS & COUNTERS - 1;
         int tag = (int) (hash >>> 32) & ~COUNT_MASK;
         int counter = counters[index];
         int opens = (counter & ~COUNT_MASK) == tag ? (counter & COUNT_MASK) + 1 : 1;
@@ -137,7 +137,7 @@ final class CollectionPacking {
     }
 
     private void pack(Database database, byte[] key) {
-        long hash = KeyHash.of(key, 0, key.length);
+        long hash = database.hash(key, 0, key.length);
         Segment segment = database.segment(hash);
         int slot = segment.find(hash, key, 0, key.length);
         if (slot < 0 || segment.cellId(slot) != 0) {

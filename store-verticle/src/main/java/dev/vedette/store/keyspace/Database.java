@@ -1,6 +1,7 @@
 package dev.vedette.store.keyspace;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,8 @@ public final class Database {
     private final int number;
     private Content content;
     private KeyTable table;
+    private final boolean bySlot;
+    private BitSet hiddenSlots = new BitSet();
 
     /** A database's storage. Its identity follows the data when databases are swapped. */
     static final class Content {
@@ -46,7 +49,8 @@ public final class Database {
         this.keyspace = keyspace;
         this.number = number;
         this.content = new Content(keyspace.collections());
-        this.table = new KeyTable(content.cells, 0);
+        this.bySlot = keyspace.isBySlot();
+        this.table = bySlot ? new SlotTable(content.cells) : new SingleTable(content.cells, 0);
     }
 
     /** Returns the database index, as used by SELECT. */
@@ -57,6 +61,16 @@ public final class Database {
     /** Returns the number of keys. Like DBSIZE, it includes expired keys that have not been removed yet. */
     public long size() {
         return table.size();
+    }
+
+    /** Like {@link #size}, without the keys of hidden slots. */
+    public long visibleSize() {
+        return table.visibleSize();
+    }
+
+    /** Like {@link #ttlCount}, without the keys of hidden slots. */
+    public long visibleTtlCount() {
+        return table.visibleTtlCount();
     }
 
     /** Returns the number of keys with a TTL. */
@@ -80,7 +94,7 @@ public final class Database {
      * handled.
      */
     public @Nullable Object lookup(byte[] key, int offset, int length) {
-        long hash = KeyHash.of(key, offset, length);
+        long hash = hash(key, offset, length);
         Segment segment = segment(hash);
         int slot = segment.find(hash, key, offset, length);
         if (slot < 0 || Expiry.hideOrRemove(this, segment, slot)) {
@@ -119,7 +133,7 @@ public final class Database {
 
     /** Like {@link #lookup}, but does not update LRU/LFU data. */
     public @Nullable Object peek(byte[] key, int offset, int length) {
-        long hash = KeyHash.of(key, offset, length);
+        long hash = hash(key, offset, length);
         Segment segment = segment(hash);
         int slot = segment.find(hash, key, offset, length);
         if (slot < 0 || Expiry.hideOrRemove(this, segment, slot)) {
@@ -130,7 +144,7 @@ public final class Database {
 
     /** Returns the key's entry even if it has expired, or null. Has no side effects. */
     public @Nullable Object peekRaw(byte[] key, int offset, int length) {
-        long hash = KeyHash.of(key, offset, length);
+        long hash = hash(key, offset, length);
         Segment segment = segment(hash);
         int slot = segment.find(hash, key, offset, length);
         return slot < 0 ? null : segment.entry(slot);
@@ -138,7 +152,7 @@ public final class Database {
 
     /** Like {@link #lookup}, but the caller may modify the value. Active snapshots capture the old value first. */
     public @Nullable Object lookupForWrite(byte[] key, int offset, int length) {
-        long hash = KeyHash.of(key, offset, length);
+        long hash = hash(key, offset, length);
         Segment segment = segment(hash);
         int slot = segment.find(hash, key, offset, length);
         if (slot < 0 || Expiry.hideOrRemove(this, segment, slot)) {
@@ -228,7 +242,7 @@ public final class Database {
      * Stores a value, replacing any existing one. The caller may keep modifying it until {@link Keyspace#writeBack}.
      */
     public void put(byte[] key, int keyOffset, int keyLength, Value value, long expireAt) {
-        long hash = KeyHash.of(key, keyOffset, keyLength);
+        long hash = hash(key, keyOffset, keyLength);
         Segment segment = segment(hash);
         int slot = findForSet(hash, segment, key, keyOffset, keyLength);
         if (value instanceof PackableValue collection) {
@@ -259,7 +273,7 @@ public final class Database {
             setAccess(key, keyOffset, keyLength, access);
             return;
         }
-        long hash = KeyHash.of(key, keyOffset, keyLength);
+        long hash = hash(key, keyOffset, keyLength);
         Segment segment = segment(hash);
         int slot = findForSet(hash, segment, key, keyOffset, keyLength);
         if (entry instanceof Entry object) {
@@ -425,7 +439,7 @@ public final class Database {
 
     /** Sets the key's LRU/LFU bits ({@link Access}) if the key exists. This does not count as a write. */
     public void setAccess(byte[] key, int offset, int length, int access) {
-        long hash = KeyHash.of(key, offset, length);
+        long hash = hash(key, offset, length);
         Segment segment = segment(hash);
         int slot = segment.find(hash, key, offset, length);
         if (slot >= 0) {
@@ -435,7 +449,7 @@ public final class Database {
 
     /** Removes the key even if it has expired. Returns false if it does not exist. */
     public boolean remove(byte[] key, int offset, int length) {
-        long hash = KeyHash.of(key, offset, length);
+        long hash = hash(key, offset, length);
         Segment segment = segment(hash);
         int slot = segment.find(hash, key, offset, length);
         if (slot < 0) {
@@ -450,7 +464,7 @@ public final class Database {
      * returned.
      */
     public boolean removeLive(byte[] key, int offset, int length) {
-        long hash = KeyHash.of(key, offset, length);
+        long hash = hash(key, offset, length);
         Segment segment = segment(hash);
         int slot = segment.find(hash, key, offset, length);
         if (slot < 0 || keyspace.expiryMode() == ExpiryMode.DELETE && Expiry.hideOrRemove(this, segment, slot)) {
@@ -479,24 +493,111 @@ public final class Database {
 
     /** Like {@link #clear()}, but hands the old table to the active snapshots of the given keyspace. */
     void clear(Keyspace snapshotOwner) {
-        snapshotOwner.discardTable(content, table.directory());
+        snapshotOwner.discardTable(content, table);
         content = new Content(keyspace.collections());
-        table = new KeyTable(content.cells, keyspace.snapshotNumber());
+        setTable(bySlot ? new SlotTable(content.cells) : new SingleTable(content.cells, keyspace.snapshotNumber()));
     }
 
     void exchangeContent(Database other) {
         Content otherContent = other.content;
         KeyTable otherTable = other.table;
         other.content = content;
-        other.table = table;
+        other.setTable(table);
         content = otherContent;
-        table = otherTable;
+        setTable(otherTable);
+    }
+
+    private void setTable(KeyTable next) {
+        table = next;
+        if (next instanceof SlotTable slots) {
+            slots.setHidden(hiddenSlots);
+        }
+    }
+
+    // ------------------------------------------------------------------ hash slots (Keyspace#bySlot only)
+
+    SlotTable slots() {
+        if (table instanceof SlotTable slots) {
+            return slots;
+        }
+        throw new IllegalStateException("keys are indexed by slot only in cluster mode");
+    }
+
+    /** Returns the number of keys in a {@link HashSlot}, hidden or not. */
+    public long slotSize(int slot) {
+        return slots().size(slot);
+    }
+
+    /** Like {@link #scan}, for the keys of one slot, hidden or not. */
+    public long scanSlot(int slot, long cursor, long count, Consumer<Object> action) {
+        return slots().scanSlot(slot, cursor, count, action);
+    }
+
+    /**
+     * Removes up to {@code limit} keys of a slot, without notifying the listener.
+     *
+     * @param removed receives each key after its removal; must not modify the database
+     * @return the number of keys removed
+     */
+    public int removeSlotKeys(int slot, int limit, Consumer<byte[]> removed) {
+        SlotTable slots = slots();
+        int count = 0;
+        long position = SlotTable.start(slot);
+        while (count < limit && slots.size(slot) > 0) {
+            Segment segment = slots.segmentAt(position);
+            keyspace.beforeChange(content, segment);
+            // Going backwards, a removal rarely has to shift other entries.
+            for (int at = segment.slotCount() - 1; segment.used > 0 && count < limit; ) {
+                if (segment.isUsed(at)) {
+                    byte[] key = Entries.key(segment.entry(at));
+                    removeAt(segment, at);
+                    removed.accept(key);
+                    count++;
+                } else {
+                    at = (at == 0 ? segment.slotCount() : at) - 1;
+                }
+            }
+            segment.shrinkIfSparse();
+            position = slots.after(position, segment);
+        }
+        slots.dropIfEmpty(slot);
+        return count;
+    }
+
+    /**
+     * Hides the keys of these slots, and only these, while they are being imported. Hidden keys never expire, and
+     * {@link #scan}, {@link #random} and {@link #sample} skip them. Lookups and snapshots still see them. The setting
+     * survives a flush or a load.
+     */
+    public void setHiddenSlots(BitSet slots) {
+        hiddenSlots = (BitSet) slots.clone();
+        slots().setHidden(hiddenSlots);
+    }
+
+    public boolean isHidden(int slot) {
+        return hiddenSlots.get(slot);
     }
 
     // ------------------------------------------------------------------ table
 
+    /** Returns the hash by which the table finds the key. */
+    public long hash(byte[] key, int offset, int length) {
+        return hash(bySlot, key, offset, length);
+    }
+
+    /** Like {@link #hash(byte[], int, int)}, for any thread. {@code bySlot} is {@link Keyspace#isBySlot}. */
+    public static long hash(boolean bySlot, byte[] key, int offset, int length) {
+        long hash = KeyHash.of(key, offset, length);
+        return bySlot ? SlotTable.hash(hash, HashSlot.of(key, offset, length)) : hash;
+    }
+
+    long hash(Object entry) {
+        byte[] key = Entries.keyArray(entry);
+        return hash(key, Entries.keyOffset(entry), Entries.keyLength(entry));
+    }
+
     /**
-     * Prefetches the table slots for the first {@code count} hashes ({@link KeyHash}). Prefetching a batch of keys
+     * Prefetches the table slots for the first {@code count} hashes ({@link #hash}). Prefetching a batch of keys
      * before looking them up lets their cache misses overlap; see {@link dev.vedette.store.connection}. Modifies
      * nothing.
      */
@@ -528,7 +629,12 @@ public final class Database {
      * the table.
      */
     public void forEach(Consumer<Object> action) {
-        table.forEach(action);
+        table.forEach(true, action);
+    }
+
+    /** Like {@link #forEach}, without the keys of hidden slots. */
+    public void forEachVisible(Consumer<Object> action) {
+        table.forEach(false, action);
     }
 
     /**
@@ -574,22 +680,6 @@ public final class Database {
 
     Content content() {
         return content;
-    }
-
-    /**
-     * Passes segments to the active snapshots, starting at the cursor, until the deadline ({@link System#nanoTime}).
-     *
-     * @param cursor 0 to start, then the previous result
-     * @return the next cursor, or 0 when every segment has been visited
-     */
-    long walkSnapshot(long cursor, long deadlineNanos) {
-        long from = cursor << SegmentScans.CURSOR_SHIFT;
-        do {
-            Segment segment = segment(from);
-            keyspace.beforeChange(content, segment);
-            from = segment.nextPrefix(from);
-        } while (from != 0 && System.nanoTime() - deadlineNanos < 0);
-        return from >>> SegmentScans.CURSOR_SHIFT;
     }
 
     // ------------------------------------------------------------------ memory

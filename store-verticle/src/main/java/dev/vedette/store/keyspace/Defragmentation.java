@@ -55,7 +55,7 @@ final class Defragmentation {
     /** Moves an entry to another cell and frees the old one. */
     private void move(Database db, int cellId) {
         long from = cells.address(cellId);
-        long hash = cells.hash(cellId);
+        long hash = db.hash(cells.view(cellId));
         Segment segment = db.segment(hash);
         int slot = segment.slotOf(hash, cellId);
         int size = PackedString.size(from);

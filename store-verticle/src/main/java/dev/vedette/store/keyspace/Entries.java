@@ -46,11 +46,6 @@ public final class Entries {
         return ((Entry) entry).key.length;
     }
 
-    static long hash(Object entry) {
-        byte[] key = keyArray(entry);
-        return KeyHash.of(key, keyOffset(entry), keyLength(entry));
-    }
-
     /** Returns the key, which must not be modified: it is a copy only for packed entries. */
     public static byte[] key(Object entry) {
         if (entry instanceof PackedString packed) {

@@ -123,7 +123,8 @@ public final class EvictionPool {
             byte[] key = keys[count];
             Database database = keyspace.database(databases[count]);
             Object entry = database.peekRaw(key, 0, key.length);
-            if (entry != null && policy.admits(entry) && policy.score(entry, keyspace) >= scores[count]) {
+            boolean hidden = keyspace.isBySlot() && database.isHidden(HashSlot.of(key));
+            if (entry != null && !hidden && policy.admits(entry) && policy.score(entry, keyspace) >= scores[count]) {
                 return new Victim(database, key);
             }
         }

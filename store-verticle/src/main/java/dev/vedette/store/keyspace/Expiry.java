@@ -10,7 +10,7 @@ final class Expiry {
 
     static boolean isExpired(Database db, Segment segment, int slot) {
         long at = segment.expireAt(slot);
-        return at >= 0 && at <= db.keyspace().nowMillis();
+        return at >= 0 && at <= db.keyspace().nowMillis() && !db.table().isHidden(segment);
     }
 
     /** Applies the {@link ExpiryMode} to the slot's entry. Returns true if a lookup must report the key as missing. */
@@ -28,7 +28,7 @@ final class Expiry {
 
     /** Returns the slot's entry without its expired hash fields, or null if all fields have expired. */
     static @Nullable Object liveEntry(Database db, Segment segment, int slot) {
-        return db.content().fieldExpiry.isDue(db.keyspace().nowMillis()) && segment.cellId(slot) == 0
+        return db.content().fieldExpiry.mayBeOverdue(db.keyspace().nowMillis()) && segment.cellId(slot) == 0
                 ? withoutExpiredFields(db, segment, slot)
                 : segment.entry(slot);
     }
@@ -36,7 +36,8 @@ final class Expiry {
     private static @Nullable Entry withoutExpiredFields(Database db, Segment segment, int slot) {
         Entry entry = segment.object(slot);
         if (entry.value.nextFieldExpiryMillis() > db.keyspace().nowMillis()
-                || db.keyspace().expiryMode() == ExpiryMode.IGNORE) {
+                || db.keyspace().expiryMode() == ExpiryMode.IGNORE
+                || db.table().isHidden(segment)) {
             return entry;
         }
         if (db.keyspace().expiryMode() == ExpiryMode.DELETE) {
@@ -86,7 +87,7 @@ final class Expiry {
     }
 
     static boolean setExpireAt(Database db, byte[] key, int offset, int length, long expireAt) {
-        long hash = KeyHash.of(key, offset, length);
+        long hash = db.hash(key, offset, length);
         Segment segment = db.segment(hash);
         db.keyspace().beforeChange(db.content(), segment);
         int slot = segment.find(hash, key, offset, length);

@@ -6,8 +6,11 @@ final class ExpiryCycle {
     /** Maximum number of hash fields removed from one key per step. */
     private static final int FIELDS_PER_STEP_MAX = 1000;
 
-    /** The directory index at which the next call resumes. */
-    private int cursor;
+    /** The delay after which a hash in a hidden slot is checked again. */
+    private static final long HIDDEN_RETRY_MILLIS = 1000;
+
+    /** The table position at which the next call resumes. */
+    private long cursor;
 
     /** See {@link Database#expireDue}. */
     boolean run(Database database, long deadlineNanos) {
@@ -18,28 +21,28 @@ final class ExpiryCycle {
             return true;
         }
         long now = database.keyspace().nowMillis();
-        Segment[] directory = database.table().directory();
-        int passed = 0;
+        KeyTable table = database.table();
+        long start = cursor;
+        boolean wrapped = false;
         int checks = 0;
-        while (passed < directory.length) {
-            if (cursor >= directory.length) {
-                cursor = 0;
-            }
-            Segment segment = directory[cursor];
-            int step = directory.length >>> segment.depth;
-            if (segment.expiryLowerBound <= now) {
+        do {
+            Segment segment = table.segmentAt(cursor);
+            if (segment.expiryLowerBound <= now && !table.isHidden(segment)) {
                 expireSegment(database, segment, now);
                 checks += 256;
             }
-            cursor += step;
-            passed += step;
+            cursor = table.after(cursor, segment);
+            if (cursor == 0 && wrapped) {
+                return true;
+            }
+            wrapped |= cursor == 0;
             if (++checks > 1024) {
                 checks = 0;
                 if (System.nanoTime() - deadlineNanos >= 0) {
                     return false;
                 }
             }
-        }
+        } while (!wrapped || Long.compareUnsigned(cursor, start) < 0);
         return true;
     }
 
@@ -50,11 +53,13 @@ final class ExpiryCycle {
             if (key == null) {
                 return true;
             }
-            long hash = KeyHash.of(key, 0, key.length);
+            long hash = database.hash(key, 0, key.length);
             Segment segment = database.segment(hash);
             int slot = segment.find(hash, key, 0, key.length);
             if (slot >= 0 && segment.cellId(slot) == 0) {
-                if (segment.object(slot).value.nextFieldExpiryMillis() <= now) {
+                if (database.table().isHidden(segment)) {
+                    database.content().fieldExpiry.postpone(key, now + HIDDEN_RETRY_MILLIS);
+                } else if (segment.object(slot).value.nextFieldExpiryMillis() <= now) {
                     Expiry.expireFields(database, segment, slot, FIELDS_PER_STEP_MAX);
                 } else {
                     Expiry.scheduleFieldExpiry(database, segment.object(slot));

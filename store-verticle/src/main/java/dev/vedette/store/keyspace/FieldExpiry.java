@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Schedules expiry checks for the hashes in one database that have fields with a TTL.
  *
- * <p>A key's check is never later than its earliest field expiry. It may be earlier, because removing or extending a
+ * <p>A key's check is never later than its earliest field expiry, unless it was {@linkplain #postpone postponed}. It may be earlier, because removing or extending a
  * TTL does not update the schedule. A check that finds no expired field must reschedule the key.
  */
 final class FieldExpiry {
@@ -22,10 +22,22 @@ final class FieldExpiry {
     private final Map<ByteBuffer, Long> next = new HashMap<>();
 
     private long firstMillis = Long.MAX_VALUE;
+    private long postponedUntilMillis = Long.MIN_VALUE;
 
     /** Returns a live view of the scheduled keys. A key that has no field TTL may be removed from it. */
     Set<ByteBuffer> keys() {
         return next.keySet();
+    }
+
+    /** Returns whether any hash may have expired fields. */
+    boolean mayBeOverdue(long nowMillis) {
+        return isDue(nowMillis) || nowMillis <= postponedUntilMillis;
+    }
+
+    /** Schedules a later check of a key whose fields may already have expired. */
+    void postpone(byte[] key, long atMillis) {
+        postponedUntilMillis = atMillis;
+        schedule(key, atMillis);
     }
 
     /** Returns whether a check is due. */

@@ -1,6 +1,7 @@
 package dev.vedette.store.keyspace;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,18 +22,14 @@ import org.jspecify.annotations.Nullable;
  * <p>A full segment splits in two on the next hash bit. If it already uses all directory bits, the directory doubles
  * first. Each step moves the entries of at most one segment, so no command waits for a full rehash.
  *
- * <p>The directory orders segments by hash prefix. A prefix is therefore a stable cursor for SCAN, snapshots and active
- * expiry: resizing between steps never skips a key, and a split never repeats one.
+ * <p>Each key has a fixed 64-bit <em>position</em>, and each segment covers a range of positions. A position is
+ * therefore a stable cursor for SCAN, snapshots and active expiry: resizing between steps never skips a key, and a split
+ * never repeats one.
  */
-final class KeyTable {
+abstract sealed class KeyTable permits SingleTable, SlotTable {
 
     private static final int DEPTH_MAX = 30;
-    /** Keys per segment when presizing, low enough that few segments have to split. */
-    private static final int EXPECTED_LOAD = Segment.SLOTS_MAX * 3 / 4;
-
-    private final Cells cells;
-    private int globalDepth;
-    private Segment[] directory;
+    final Cells cells;
     private long size;
     private long ttlCount;
     /** Accumulates prefetched values so that the JIT cannot eliminate the loads. Never read. */
@@ -40,9 +37,8 @@ final class KeyTable {
 
     private int[] prefetchCellIds = {};
 
-    KeyTable(Cells cells, long snapshotNumber) {
+    KeyTable(Cells cells) {
         this.cells = cells;
-        this.directory = new Segment[] {new Segment(cells, 0, Segment.SLOTS_MIN, snapshotNumber)};
     }
 
     long size() {
@@ -105,7 +101,7 @@ final class KeyTable {
                     segment = segment(hash);
                 }
             }
-            size++;
+            countKeys(segment, 1);
         }
         countExpiry(segment, hadTtl, expireAt);
         return segment;
@@ -113,11 +109,10 @@ final class KeyTable {
 
     /** Records that an entry of the segment now expires at {@code expireAt}, or never if that is -1. */
     void countExpiry(Segment segment, boolean hadTtl, long expireAt) {
-        if (hadTtl) {
-            ttlCount--;
+        if (hadTtl != expireAt >= 0) {
+            countTtls(segment, hadTtl ? -1 : 1);
         }
         if (expireAt >= 0) {
-            ttlCount++;
             segment.expiryLowerBound = Math.min(segment.expiryLowerBound, expireAt);
         }
     }
@@ -125,50 +120,55 @@ final class KeyTable {
     /** Empties a slot whose storage has been released. */
     void remove(Segment segment, int slot) {
         segment.removeAt(slot);
-        size--;
+        countKeys(segment, -1);
     }
 
-    void presize(long keys, long snapshotNumber) {
-        int depth = 0;
-        while (keys >>> depth > EXPECTED_LOAD) {
-            depth++;
-        }
-        if (size > 0 || depth == 0) {
-            return;
-        }
-        globalDepth = depth;
-        directory = new Segment[1 << depth];
-        Arrays.setAll(directory, i -> new Segment(cells, globalDepth, Segment.SLOTS_MAX, snapshotNumber));
+    void countKeys(Segment segment, int change) {
+        size += change;
     }
 
-    Segment[] directory() {
+    void countTtls(Segment segment, int change) {
+        ttlCount += change;
+    }
+
+    abstract void presize(long keys, long snapshotNumber);
+
+    /** Returns the segment for a hash from {@link Database#hash}. */
+    abstract Segment segment(long hash);
+
+    /** Returns the segment that covers the position. The first position is 0. */
+    abstract Segment segmentAt(long position);
+
+    /** Given a position and its segment, returns a position in the next segment that may have keys, or 0 at the end. */
+    abstract long after(long position, Segment segment);
+
+    /** Replaces the full segment of the hash with its two halves. */
+    abstract void split(long hash, Segment full);
+
+    /** Splits a segment of the directory. Returns the directory, or its replacement if it had to double. */
+    static Segment[] split(Segment[] before, long hash, Segment full) {
+        Segment[] directory = full.depth == depth(before) ? HashDirectory.doubled(before, DEPTH_MAX) : before;
+        Segment.Halves halves = full.split();
+        int span = directory.length >>> full.depth;
+        int first = HashDirectory.index(hash, depth(directory)) & -span;
+        Arrays.fill(directory, first, first + span / 2, halves.low());
+        Arrays.fill(directory, first + span / 2, first + span, halves.high());
         return directory;
     }
 
-    Segment segment(long hash) {
-        return directory[index(hash)];
+    static int depth(Segment[] directory) {
+        return Integer.numberOfTrailingZeros(directory.length);
     }
 
-    private int index(long hash) {
-        return HashDirectory.index(hash, globalDepth);
-    }
-
-    private void split(long hash, Segment full) {
-        if (full.depth == globalDepth) {
-            directory = HashDirectory.doubled(directory, DEPTH_MAX);
-            globalDepth++;
-        }
-        Segment.Halves halves = full.split();
-        int span = 1 << (globalDepth - full.depth);
-        int first = index(hash) & -span;
-        Arrays.fill(directory, first, first + span / 2, halves.low());
-        Arrays.fill(directory, first + span / 2, first + span, halves.high());
-    }
+    abstract List<Segment[]> directories();
 
     long tableBytes() {
-        long bytes = 16 + 4L * directory.length;
-        for (Segment segment : SegmentScans.segments(directory, globalDepth)) {
-            bytes += segment.tableBytes();
+        long bytes = 0;
+        for (Segment[] directory : directories()) {
+            bytes += 16 + 4L * directory.length;
+            for (Segment segment : SegmentScans.segments(directory, depth(directory))) {
+                bytes += segment.tableBytes();
+            }
         }
         return bytes;
     }
@@ -176,29 +176,44 @@ final class KeyTable {
     String describeTable() {
         long segments = 0;
         long slots = 0;
-        for (Segment segment : SegmentScans.segments(directory, globalDepth)) {
-            segments++;
-            slots += segment.slotCount();
+        long references = 0;
+        for (Segment[] directory : directories()) {
+            references += directory.length;
+            for (Segment segment : SegmentScans.segments(directory, depth(directory))) {
+                segments++;
+                slots += segment.slotCount();
+            }
         }
         return "[Dictionary HT]\n table size: " + slots + "\n number of elements: " + size + "\n segments: " + segments
-                + "\n directory size: " + directory.length + "\n[Expires HT]\n number of elements: " + ttlCount + "\n";
+                + "\n directory size: " + references + "\n[Expires HT]\n number of elements: " + ttlCount + "\n";
     }
 
-    void forEach(Consumer<Object> action) {
-        SegmentScans.forEach(directory, globalDepth, action);
+    void forEach(boolean includingHidden, Consumer<Object> action) {
+        for (Segment[] directory : directories()) {
+            if (includingHidden || !isHidden(directory[0])) {
+                SegmentScans.forEach(directory, depth(directory), action);
+            }
+        }
     }
 
-    long scan(long cursor, long count, Consumer<Object> action) {
-        return SegmentScans.scan(directory, globalDepth, cursor, count, action);
+    /** Returns whether the segment's keys are hidden; see {@link Database#setHiddenSlots}. */
+    boolean isHidden(Segment segment) {
+        return false;
     }
 
-    @Nullable
-    Object random() {
-        return size == 0 ? null : SegmentScans.random(directory);
+    long visibleSize() {
+        return size;
     }
 
-    boolean sample(Random random, int count, boolean onlyWithTtl, Consumer<Object> action) {
-        long wanted = Math.min(count, onlyWithTtl ? ttlCount : size);
-        return wanted > 0 && SegmentScans.sample(directory, globalDepth, random, wanted, onlyWithTtl, action) > 0;
+    long visibleTtlCount() {
+        return ttlCount;
     }
+
+    // The methods below skip hidden keys.
+
+    abstract long scan(long cursor, long count, Consumer<Object> action);
+
+    abstract @Nullable Object random();
+
+    abstract boolean sample(Random random, int count, boolean onlyWithTtl, Consumer<Object> action);
 }

@@ -3,6 +3,7 @@ package dev.vedette.store.keyspace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -55,7 +56,10 @@ public final class Keyspace {
 
     private int openTo;
 
-    private Keyspace(int databaseCount, PackableValue.@Nullable Factory collections) {
+    private final boolean bySlot;
+
+    private Keyspace(int databaseCount, boolean bySlot, PackableValue.@Nullable Factory collections) {
+        this.bySlot = bySlot;
         this.collections = collections;
         databases = new Database[databaseCount];
     }
@@ -72,9 +76,22 @@ public final class Keyspace {
      * @param collections null to keep all collections on the heap
      */
     public static Keyspace of(int databaseCount, PackableValue.@Nullable Factory collections) {
-        Keyspace keyspace = new Keyspace(databaseCount, collections);
+        return withDatabases(new Keyspace(databaseCount, false, collections));
+    }
+
+    /** Like {@link #of(int, PackableValue.Factory)}, for cluster mode: one database, indexed by {@link HashSlot}. */
+    public static Keyspace bySlot(PackableValue.@Nullable Factory collections) {
+        return withDatabases(new Keyspace(1, true, collections));
+    }
+
+    private static Keyspace withDatabases(Keyspace keyspace) {
         Arrays.setAll(keyspace.databases, number -> new Database(keyspace, number));
         return keyspace;
+    }
+
+    /** Returns whether this keyspace was created by {@link #bySlot}. Thread-safe. */
+    public boolean isBySlot() {
+        return bySlot;
     }
 
     /**
@@ -117,7 +134,7 @@ public final class Keyspace {
     }
 
     /**
-     * Replaces all data with that of {@code other}, which must have as many databases and must not be used afterwards.
+     * Replaces all data with that of {@code other}, which must have the same layout and must not be used afterwards.
      */
     public void adopt(Keyspace other) {
         writeBack();
@@ -295,11 +312,20 @@ public final class Keyspace {
      * Starts a point-in-time snapshot. Snapshots may overlap; those that still need a segment share one capture of it.
      */
     public KeyspaceSnapshot beginSnapshot(SegmentVisitor visitor) {
+        return begin(visitor, null);
+    }
+
+    /** Starts a snapshot of some hash slots, hidden or not. Requires {@link #isBySlot}. */
+    public KeyspaceSnapshot beginSnapshot(SegmentVisitor visitor, BitSet slots) {
+        return begin(visitor, (BitSet) slots.clone());
+    }
+
+    private KeyspaceSnapshot begin(SegmentVisitor visitor, @Nullable BitSet slots) {
         writeBack();
         if (snapshots.isEmpty()) {
             copyOnWriteBytes = 0;
         }
-        KeyspaceSnapshot snapshot = new KeyspaceSnapshot(this, ++snapshotNumber, visitor);
+        KeyspaceSnapshot snapshot = new KeyspaceSnapshot(this, ++snapshotNumber, visitor, slots);
         snapshots.add(snapshot);
         snapshotsChanged();
         return snapshot;
@@ -435,7 +461,7 @@ public final class Keyspace {
         segment.visit = 0;
         int recipients = 0;
         for (KeyspaceSnapshot snapshot : snapshots) {
-            if (snapshot.number > visited && snapshot.has(content)) {
+            if (snapshot.number > visited && snapshot.has(content, segment)) {
                 recipients++;
             }
         }
@@ -446,16 +472,16 @@ public final class Keyspace {
         segment.hold(newestSnapshot, entries);
         entries.share(recipients);
         for (KeyspaceSnapshot snapshot : snapshots) {
-            if (snapshot.number > visited && snapshot.has(content)) {
+            if (snapshot.number > visited && snapshot.has(content, segment)) {
                 segment.visit = snapshot.visit(content, entries);
             }
         }
     }
 
     /** Discards a database's table. If active snapshots need it, its memory is retained until they end. */
-    void discardTable(Database.Content content, Segment[] directory) {
+    void discardTable(Database.Content content, KeyTable table) {
         for (KeyspaceSnapshot snapshot : snapshots) {
-            snapshot.retainDiscarded(content, directory);
+            snapshot.retainDiscarded(content, table);
         }
         if (isNeeded(content)) {
             discarded.add(content);

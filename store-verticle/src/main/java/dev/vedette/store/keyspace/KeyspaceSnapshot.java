@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace;
 
+import java.util.BitSet;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ public final class KeyspaceSnapshot {
 
     private final Keyspace keyspace;
     private final SegmentVisitor visitor;
+
+    /** The hash slots in the snapshot, or null for all keys. */
+    private final @Nullable BitSet slots;
     /** Sequence number. Each segment records the number of the newest snapshot that has visited it. */
     final long number;
 
@@ -27,7 +31,7 @@ public final class KeyspaceSnapshot {
     private final IdentityHashMap<Database.Content, Integer> databases = new IdentityHashMap<>();
 
     /** Tables that were discarded before the snapshot ended. */
-    private final IdentityHashMap<Database.Content, Segment[]> discarded = new IdentityHashMap<>();
+    private final IdentityHashMap<Database.Content, KeyTable> discarded = new IdentityHashMap<>();
 
     private final Database.Content[] contents;
     private final long[] sizes;
@@ -38,7 +42,8 @@ public final class KeyspaceSnapshot {
     private long visits;
     private boolean ended;
 
-    KeyspaceSnapshot(Keyspace keyspace, long number, SegmentVisitor visitor) {
+    KeyspaceSnapshot(Keyspace keyspace, long number, SegmentVisitor visitor, @Nullable BitSet slots) {
+        this.slots = slots;
         this.keyspace = keyspace;
         this.number = number;
         this.visitor = visitor;
@@ -49,8 +54,9 @@ public final class KeyspaceSnapshot {
         for (int i = 0; i < count; i++) {
             Database database = keyspace.database(i);
             contents[i] = database.content();
-            sizes[i] = database.size();
-            ttlCounts[i] = database.ttlCount();
+            sizes[i] = slots == null ? database.size() : database.slots().size(slots);
+            ttlCounts[i] =
+                    slots == null ? database.ttlCount() : database.slots().ttlCount(slots);
             databases.put(contents[i], i);
         }
     }
@@ -94,12 +100,20 @@ public final class KeyspaceSnapshot {
     }
 
     private boolean walkContent(Database.Content content, long deadlineNanos) {
-        Segment[] directory = discarded.get(content);
-        if (directory != null) {
-            return walkDiscarded(content, directory, deadlineNanos);
-        }
-        Database database = holder(content);
-        cursor = database.walkSnapshot(cursor, deadlineNanos);
+        KeyTable retained = discarded.get(content);
+        KeyTable table = retained != null ? retained : holder(content).table();
+        do {
+            if (slots != null && !slots.get(SlotTable.slotAt(cursor))) {
+                int slot = slots.nextSetBit(SlotTable.slotAt(cursor));
+                if (slot < 0) {
+                    return true;
+                }
+                cursor = SlotTable.start(slot);
+            }
+            Segment segment = table.segmentAt(cursor);
+            keyspace.beforeChange(content, segment);
+            cursor = table.after(cursor, segment);
+        } while (cursor != 0 && System.nanoTime() - deadlineNanos < 0);
         return cursor == 0;
     }
 
@@ -116,22 +130,9 @@ public final class KeyspaceSnapshot {
         throw new IllegalStateException("the snapshot cannot find the table of database " + walking);
     }
 
-    private boolean walkDiscarded(Database.Content content, Segment[] directory, long deadlineNanos) {
-        // The cursor is a hash prefix, so it remains valid in the discarded table's directory.
-        int depth = Integer.numberOfTrailingZeros(directory.length);
-        long from = cursor << SegmentScans.CURSOR_SHIFT;
-        do {
-            Segment segment = directory[HashDirectory.index(from, depth)];
-            keyspace.beforeChange(content, segment);
-            from = segment.nextPrefix(from);
-        } while (from != 0 && System.nanoTime() - deadlineNanos < 0);
-        cursor = from >>> SegmentScans.CURSOR_SHIFT;
-        return from == 0;
-    }
-
-    /** Returns whether the storage belongs to this snapshot. Storage created by a later flush or load does not. */
-    boolean has(Database.Content content) {
-        return databases.containsKey(content);
+    /** Returns whether the segment belongs to this snapshot. Storage created by a later flush or load does not. */
+    boolean has(Database.Content content, Segment segment) {
+        return databases.containsKey(content) && (slots == null || slots.get(segment.hashSlot));
     }
 
     /** Delivers one segment's entries to the visitor and returns the visit's sequence number. */
@@ -148,10 +149,10 @@ public final class KeyspaceSnapshot {
     }
 
     /** Retains a discarded table, which no longer changes, so that the scan can continue in it. */
-    void retainDiscarded(Database.Content content, Segment[] directory) {
+    void retainDiscarded(Database.Content content, KeyTable table) {
         @Nullable Integer database = databases.get(content);
         if (database != null && sizes[database] > 0) {
-            discarded.put(content, directory);
+            discarded.put(content, table);
         }
     }
 

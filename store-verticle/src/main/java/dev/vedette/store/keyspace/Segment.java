@@ -41,6 +41,9 @@ final class Segment {
     private @Nullable Entry @Nullable [] objects;
     int used;
     final int depth;
+
+    /** The {@link HashSlot} of all keys in a segment of a {@link SlotTable}; otherwise 0. */
+    final short hashSlot;
     /** Lower bound on the expiry times in this segment, in Unix milliseconds. */
     long expiryLowerBound = Long.MAX_VALUE;
     /** The number of the newest snapshot that has visited this segment. */
@@ -50,8 +53,9 @@ final class Segment {
     /** The sequence number, from 1, of that snapshot's visit to this segment, or 0 if nothing was delivered. */
     long visit;
 
-    Segment(Cells cells, int depth, int slotCount, long visitedBySnapshot) {
+    Segment(Cells cells, int hashSlot, int depth, int slotCount, long visitedBySnapshot) {
         this.cells = cells;
+        this.hashSlot = (short) hashSlot;
         this.depth = depth;
         this.tags = new byte[slotCount];
         this.cellIds = new int[slotCount];
@@ -63,9 +67,9 @@ final class Segment {
         return (byte) (hash >>> 32 | 0x80);
     }
 
-    /** Returns the slot where probing starts: the low 32 bits of the hash, scaled to the slot count. */
+    /** Returns the slot where probing starts: bits 14 to 31 of the hash, scaled to the slot count. */
     private int home(long hash) {
-        return (int) ((hash & 0xffffffffL) * slotCount >>> 32);
+        return (int) ((hash & 0xffffc000L) * slotCount >>> 32);
     }
 
     private static int next(int slot, byte[] tags) {
@@ -250,7 +254,7 @@ final class Segment {
     }
 
     private Segment emptyHalf() {
-        Segment half = new Segment(cells, depth + 1, SLOTS_MAX, visitedBySnapshot);
+        Segment half = new Segment(cells, hashSlot, depth + 1, SLOTS_MAX, visitedBySnapshot);
         half.visit = visit;
         half.hasUnseen = hasUnseen;
         half.expiryLowerBound = expiryLowerBound;
@@ -258,7 +262,7 @@ final class Segment {
     }
 
     private void resize(int slots) {
-        Segment resized = new Segment(cells, depth, slots, visitedBySnapshot);
+        Segment resized = new Segment(cells, hashSlot, depth, slots, visitedBySnapshot);
         for (int slot = 0; slot < tags.length; slot++) {
             if (tags[slot] != 0) {
                 resized.insertFrom(this, slot, hash(slot));

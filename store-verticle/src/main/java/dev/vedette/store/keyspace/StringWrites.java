@@ -40,7 +40,7 @@ final class StringWrites {
             int length,
             long expireAt,
             int flags) {
-        long hash = KeyHash.of(key, keyOffset, keyLength);
+        long hash = db.hash(key, keyOffset, keyLength);
         Segment segment = db.segment(hash);
         int slot = db.findForSet(hash, segment, key, keyOffset, keyLength);
         if (length > Entries.PACKED_VALUE_BYTES_MAX) {
@@ -63,7 +63,7 @@ final class StringWrites {
     }
 
     static Object forChange(Database db, byte[] key, int keyOffset, int keyLength, int minLength) {
-        long hash = KeyHash.of(key, keyOffset, keyLength);
+        long hash = db.hash(key, keyOffset, keyLength);
         Segment segment = db.segment(hash);
         int slot = db.findForSet(hash, segment, key, keyOffset, keyLength);
         if (slot < 0) {
@@ -143,7 +143,7 @@ final class StringWrites {
             return false;
         }
         long address = ((PackedString) entry).address();
-        if (db.keyspace().isSnapshotActive() && !db.keyspace().mayOverwrite(db.segment(Entries.hash(entry)), address)) {
+        if (db.keyspace().isSnapshotActive() && !db.keyspace().mayOverwrite(db.segment(db.hash(entry)), address)) {
             return false;
         }
         PackedString.setInteger(address, value);
@@ -151,7 +151,7 @@ final class StringWrites {
     }
 
     static void setInteger(Database db, byte[] key, int keyOffset, int keyLength, long value, long expireAt) {
-        long hash = KeyHash.of(key, keyOffset, keyLength);
+        long hash = db.hash(key, keyOffset, keyLength);
         Segment segment = db.segment(hash);
         int slot = db.findForSet(hash, segment, key, keyOffset, keyLength);
         PackedString packed =

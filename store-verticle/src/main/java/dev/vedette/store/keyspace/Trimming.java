@@ -15,7 +15,7 @@ final class Trimming {
 
     private boolean running;
     /** The position at which the pass resumes. An entry that moves between steps may be skipped, which is harmless. */
-    private long prefix;
+    private long position;
 
     private int slot;
     private long keysAtLastPass;
@@ -24,7 +24,7 @@ final class Trimming {
     /** Starts a new pass, abandoning any unfinished one. */
     void begin(Database database) {
         running = true;
-        prefix = 0;
+        position = 0;
         slot = 0;
         keysAtLastPass = database.size();
         changesAtLastPass = database.content().bytes.changes();
@@ -36,7 +36,7 @@ final class Trimming {
             begin(database);
         }
         while (running && System.nanoTime() - deadlineNanos < 0) {
-            Segment segment = database.segment(prefix);
+            Segment segment = database.table().segmentAt(position);
             if (segment.mayHaveObjects() && slot < segment.slotCount()) {
                 trimValue(database, segment);
                 slot++;
@@ -44,8 +44,8 @@ final class Trimming {
             }
             segment.trim();
             slot = 0;
-            prefix = segment.nextPrefix(prefix);
-            if (prefix == 0) {
+            position = database.table().after(position, segment);
+            if (position == 0) {
                 running = false;
                 database.content().cells.trim();
             }

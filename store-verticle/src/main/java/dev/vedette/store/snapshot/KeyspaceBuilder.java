@@ -8,7 +8,6 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Access;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.ExpiryMode;
-import dev.vedette.store.keyspace.KeyHash;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.value.EmptyValues;
@@ -85,7 +84,7 @@ final class KeyspaceBuilder extends ValueBuilder {
         this.nowMillis = nowMillis;
         this.lfu = config.getString("maxmemory-policy").endsWith("-lfu");
         this.log = log;
-        this.keyspace = Keyspace.of(config.getInt("databases"), EmptyValues::of);
+        this.keyspace = EmptyValues.keyspace(config.getBool("cluster-enabled"), config.getInt("databases"));
         keyspace.setExpiryMode(ExpiryMode.IGNORE);
         keyspace.setNowMillis(nowMillis);
         keyspace.setLfu(lfu);
@@ -338,7 +337,7 @@ final class KeyspaceBuilder extends ValueBuilder {
         roomUsed = 0;
         int at = 0;
         for (int i = 0; i < count; i++) {
-            hashes[i] = KeyHash.of(room, at, nameLengths[i]);
+            hashes[i] = database.hash(room, at, nameLengths[i]);
             at += nameLengths[i] + textLengths[i];
         }
         database.prefetchSlots(hashes, count);

@@ -31,7 +31,7 @@ class ParsedReadTest {
     @Test
     void keepsAllBytesAndFindsOnlyWhatTheConnectionsParserFinds() {
         Mailbox.Ends ends = Mailbox.open();
-        ParsedRead.Encoder encoder = new ParsedRead.Encoder(table);
+        ParsedRead.Encoder encoder = new ParsedRead.Encoder(table, false);
         ParsedRead read = new ParsedRead(ends.reader());
         int commands = 0;
         for (int round = 0; round < 500; round++) {
@@ -79,7 +79,7 @@ class ParsedReadTest {
             assertTrue(parser.isCanonical(), replay);
             assertArrayEquals(expected.toArrays(), found.toArrays(), replay);
             assertEquals(parser.next(), read.commandEnd(), replay);
-            assertEquals(Lookahead.keyHash(expected), read.keyHash(), replay);
+            assertEquals(Lookahead.keyHash(expected, false), read.keyHash(), replay);
             assertSame(table.find(expected), table.declared().get(read.commandNumber()), replay);
             count++;
         }

@@ -112,7 +112,7 @@ public final class ScanCommands {
         long now = call.nowMillis();
         int mark = out.open();
         int[] written = {0};
-        call.db().forEach(entry -> {
+        call.db().forEachVisible(entry -> {
             boolean matches = all
                     || Glob.matches(
                             glob, Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry), false);
@@ -140,7 +140,7 @@ public final class ScanCommands {
             if (entry == null || !isExpired(entry, call.nowMillis())) {
                 return entry;
             }
-            if (database.ttlCount() == database.size() && call.onReplica() && tries == TRIES_MAX) {
+            if (database.visibleTtlCount() == database.visibleSize() && call.onReplica() && tries == TRIES_MAX) {
                 return entry;
             }
             byte[] key = Entries.key(entry);

@@ -47,7 +47,7 @@ public final class ServerCommands {
                         .flags(READONLY, FAST)
                         .acl(KEYSPACE)
                         .tips("request_policy:all_shards", "response_policy:agg_sum")
-                        .runs(call -> call.out().integer(call.db().size())),
+                        .runs(call -> call.out().integer(call.db().visibleSize())),
                 command("flushdb", "Empties the selected database.")
                         .since("1.0.0")
                         .complexity("O(N) for N keys in the database.")

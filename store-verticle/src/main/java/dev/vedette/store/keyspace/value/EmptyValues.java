@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace.value;
 
+import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.ValueType;
 
@@ -7,6 +8,11 @@ import dev.vedette.store.keyspace.ValueType;
 public final class EmptyValues {
 
     private EmptyValues() {}
+
+    /** Returns a server's empty keyspace. Cluster mode has one database, whatever {@code databases} is. */
+    public static Keyspace keyspace(boolean clusterMode, int databases) {
+        return clusterMode ? Keyspace.bySlot(EmptyValues::of) : Keyspace.of(databases, EmptyValues::of);
+    }
 
     /** Returns a new, empty collection of the type, to unpack a cell into. */
     public static PackableValue of(ValueType type) {
