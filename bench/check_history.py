@@ -1,0 +1,135 @@
+#!/usr/bin/env python3
+"""Injects faults into a deployment under load, and checks the history that its clients observed.
+
+Kinds of deployment:
+  redis       redis-server with Sentinel (PEER in the environment names another program). The checker must find a lost write.
+  quorum      Vedette with write-quorum majority
+  hazelcast   the same, with --cluster-config on the sentinels
+
+Needs root, iproute2, nftables and util-linux. All traffic stays in network namespaces that are removed on exit.
+Exits with status 1 if Vedette's history has an anomaly, or if a round could not be completed.
+"""
+import argparse
+import os
+import shutil
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+import servers
+from consistency import sentinel_deployment
+from consistency.cases import CASES
+from consistency.deployment import Deployment, Kind
+from consistency.hosts import Hosts
+from consistency.resp import ErrorReply
+from consistency.rounds import Totals, run_round
+from consistency.waiting import Unmet
+from network import Network, demand, end_when_told
+
+KINDS = {kind.name: kind for kind in (Kind("redis", redis=True), Kind("quorum"), Kind("hazelcast", hazelcast=True))}
+
+
+def run_kind(network: Network, kind: Kind, options: argparse.Namespace) -> dict[str, Totals]:
+    """Runs all rounds on one deployment, which is replaced only after an incomplete round."""
+    results = {name: Totals() for name in options.cases if CASES[name].applies(kind)}
+    pending = [(name, number) for name in results for number in range(1, options.rounds + 1)]
+    while pending:
+        hosts = Hosts(network, Path(tempfile.mkdtemp(prefix=f"history-{kind.name}-")))
+        deployment = sentinel_deployment.SentinelDeployment(hosts, kind, options.down_after)
+        keep = True
+        try:
+            keep = not run_rounds(deployment, pending, results, options) or options.keep
+        finally:
+            hosts.close()
+            if keep:
+                print(f"Logs and histories: {hosts.root}", flush=True)
+            else:
+                shutil.rmtree(hosts.root)
+    return results
+
+
+def run_rounds(deployment: Deployment, pending: list[tuple[str, int]], results: dict[str, Totals], options: argparse.Namespace) -> bool:
+    """Removes rounds from `pending` and runs them until one is incomplete. Returns whether all went as expected."""
+    kind, expected = deployment.kind, True
+    try:
+        deployment.start()
+        deployment.await_healthy()
+    except (Unmet, OSError, ErrorReply) as problem:
+        sys.exit(f"The {kind.name} deployment did not start: {problem}")
+    while pending:
+        name, number = pending.pop(0)
+        title, began = f"{time.strftime('%T')} {kind.name} {name} {number}", time.monotonic()
+        try:
+            history, anomalies = run_round(deployment, CASES[name], name, number, options.rate, options.pause)
+        except (Unmet, OSError, ErrorReply) as problem:
+            print(f"{title}: INCOMPLETE: {problem}", flush=True)
+            results[name].incomplete += 1
+            return False
+        print(f"{title}: {len(history)} operations in {time.monotonic() - began:.0f} s, {len(anomalies)} anomalies", flush=True)
+        if anomalies and not (kind.redis and results[name].anomalies):
+            print(f"  Shortest contradiction, {anomalies[0]}", flush=True)
+        results[name].add(history, anomalies)
+        expected &= kind.redis or not anomalies
+    return expected
+
+
+def print_table(results: dict[str, dict[str, Totals]]) -> None:
+    print("\n| Deployment | Case | Rounds | Acknowledged writes | Reads | Lost writes | Stale reads | Other anomalies |")
+    print("|---|---|--:|--:|--:|--:|--:|--:|")
+    for kind, cases in results.items():
+        for name, totals in cases.items():
+            rounds = f"{totals.rounds}" + (f" and {totals.incomplete} incomplete" if totals.incomplete else "")
+            print(f"| {kind} | {name} | {rounds} | " + " | ".join(f"{n:,}" for n in (totals.writes, totals.reads, *totals.counts)) + " |")
+
+
+def problems(kind: Kind, cases: dict[str, Totals]) -> list[str]:
+    found = [f"{kind.name} {name}: incomplete rounds" for name, totals in cases.items() if totals.incomplete]
+    if not kind.redis:
+        found += [f"{kind.name} {name}: anomalies" for name, totals in cases.items() if totals.anomalies]
+    elif "partition" in cases and cases["partition"].counts[0] == 0:
+        found.append("the checker found no lost write in Redis's partition")
+    return found
+
+
+def parse_options() -> argparse.Namespace:
+    def names(text: str) -> list[str]:
+        return text.split(",")
+
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--kinds", type=names, default="redis,quorum,hazelcast", help="default: %(default)s")
+    parser.add_argument("--cases", type=names, default=list(CASES), help="default: all that apply of " + ", ".join(CASES))
+    parser.add_argument("--rounds", type=int, default=5, help="rounds of each case; default: %(default)s")
+    parser.add_argument("--rate", type=float, default=200, help="operations per second of all clients; default: %(default)s")
+    parser.add_argument("--pause", type=float, default=60, metavar="SECONDS", help="length of a process pause; default: %(default)s")
+    parser.add_argument("--down-after", type=int, default=2000, metavar="MS", help="failure detection time; default: %(default)s")
+    parser.add_argument("--keep", action="store_true", help="keep the logs and histories of a successful run")
+    options = parser.parse_args()
+    unknown = [name for name in options.kinds if name not in KINDS] + [name for name in options.cases if name not in CASES]
+    if unknown:
+        parser.error(f"unknown kind or case: {', '.join(unknown)}")
+    if min(options.rounds, options.rate, options.pause, options.down_after) <= 0:
+        parser.error("--rounds, --rate, --pause and --down-after must be positive")
+    if not any(CASES[case].applies(KINDS[kind]) for case in options.cases for kind in options.kinds):
+        parser.error("none of these cases applies to these kinds")
+    return options
+
+
+def main() -> None:
+    options = parse_options()
+    demand([servers.PEER] if "redis" in options.kinds else [])
+    # The load is light, so the optimizing compiler would only take CPU time from the other nodes.
+    os.environ.setdefault("VEDETTE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx256m")
+    results = {}
+    for name in options.kinds:
+        end_when_told()
+        with Network(sentinel_deployment.HOSTS) as network:
+            results[name] = run_kind(network, KINDS[name], options)
+    print_table(results)
+    found = [problem for name, cases in results.items() for problem in problems(KINDS[name], cases)]
+    if found:
+        sys.exit("Failed:\n  " + "\n  ".join(found))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,78 @@
+"""Runs one round: load, fault, recovery, final reads and the check."""
+from collections import Counter
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from .cases import Case, Round
+from .checker import Anomaly, Kind, Values, check
+from .deployment import Deployment
+from .history import Operation, Outcome, tokens
+from .waiting import eventually, require
+from .workload import Workload
+
+
+@dataclass
+class Totals:
+    rounds: int = 0
+    incomplete: int = 0
+    writes: int = 0
+    reads: int = 0
+    anomalies: Counter[Kind] = field(default_factory=Counter)
+
+    def add(self, history: list[Operation], anomalies: list[Anomaly]) -> None:
+        acknowledged = [operation for operation in history if operation.outcome is Outcome.OK]
+        self.rounds += 1
+        self.writes += sum(len(operation.appends) for operation in acknowledged)
+        self.reads += sum(len(operation.steps) - len(operation.appends) for operation in acknowledged)
+        self.anomalies.update(anomaly.kind for anomaly in anomalies)
+
+    @property
+    def counts(self) -> tuple[int, int, int]:
+        """Lost writes, stale reads and other anomalies."""
+        lost, stale = self.anomalies[Kind.LOST_WRITE], self.anomalies[Kind.STALE_READ]
+        return lost, stale, self.anomalies.total() - lost - stale
+
+
+def run_round(deployment: Deployment, case: Case, name: str, number: int, rate: float,
+              pause_s: float) -> tuple[list[Operation], list[Anomaly]]:
+    """Raises Unmet if the fault has no effect, writes do not resume, or the replicas do not converge."""
+    workload = Workload(deployment, f"{name}{number}", rate, case.local_writes)
+
+    def await_writes() -> None:
+        since = workload.now()
+        for tag in deployment.tags:
+            workload.await_writes(tag, since, count=40 // len(deployment.tags))
+
+    try:
+        await_writes()
+        case.inject(Round(deployment, workload, number, pause_s))
+        deployment.await_healthy()
+        await_writes()
+    finally:
+        workload.stop()
+        write_history(deployment.hosts.root / f"{name}{number}.history", workload.history)
+    keys = sorted({step.key for operation in workload.history for step in operation.steps})
+    final = eventually("all copies to converge", lambda: final_values(deployment, keys))
+    return workload.history, check(workload.history, final)
+
+
+def final_values(deployment: Deployment, keys: list[str]) -> Values:
+    """Reads the keys from every server of their shard. All must have the same values."""
+    final: dict[str, tuple[str, ...]] = {}
+    for tag in deployment.tags:
+        own = [key for key in keys if key.startswith(f"{{{tag}}}")]
+        copies = {}
+        for host in deployment.members(tag):
+            with deployment.connect(host, host) as connection:
+                if deployment.kind.shards:
+                    connection.call("READONLY")
+                copies[host] = connection.call("MGET", *own)
+        master = deployment.master(tag)
+        for host, values in copies.items():
+            require(values == copies[master], f"{host} differs from {master}")
+        final.update(zip(own, map(tokens, copies[master])))
+    return final
+
+
+def write_history(path: Path, history: list[Operation]) -> None:
+    path.write_text("".join(f"{operation}\n" for operation in sorted(history, key=lambda operation: operation.start)))
