@@ -3,7 +3,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
-.PHONY: test-embedded-soak bench-embedded
+.PHONY: test-embedded-soak bench-embedded test-checker test-history bench-quorum
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
@@ -34,14 +34,14 @@ tools: ## List the missing linters and test tools, then install them.
 lint: ## Lint and type-check the Python, shell and JavaScript files and the workflow.
 	@. scripts/tools-env.sh && scripts/lint/lint.py
 
-check: lint ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
+check: lint test-checker ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
 	$(MVN) -T 2 test -Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10
 
 test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
 
 test: tools ## Install missing test tools, then run all checks and tests. IO_THREADS=4 forces I/O threads.
-	@$(MAKE) --no-print-directory lint
+	@$(MAKE) --no-print-directory lint test-checker
 	$(MVN) -T 2 verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
 
 test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
@@ -50,6 +50,12 @@ test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs;
 
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
 	@$(MAKE) test-one T=ThreeHostsIT ARGS=-Dvedette.hosts=yes
+
+test-checker: ## Unit-test the history checker.
+	python3 -m unittest discover -s bench
+
+test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
+	bench/check_history.py $(ARGS)
 
 test-model: ## Check 1,000 seeded sequences of operator actions against a model; 5 min. SEED=42 replays one.
 	@$(MAKE) test-one T=OperatorActionsIT \
@@ -60,7 +66,7 @@ test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rou
 	@$(MAKE) test-one T=FailoverSoakIT ARGS=-Dvedette.soak.rounds=100
 
 try-alerts: ## Check that each Prometheus alert rule fires. Needs Prometheus; 2 min.
-	promtool test rules examples/monitoring/alerts-test.yml
+	promtool test rules examples/monitoring/*alerts-test.yml
 	examples/monitoring/try-alerts.py $(ARGS)
 
 sim: ## Run the Sentinel simulation: all 10,000 seeds, or one with a transcript (SEED=42).
@@ -109,6 +115,9 @@ bench-failover: ## Five failover scenarios; 30 min. ARGS="--only kill --rounds 1
 
 bench-partition: ## Lost writes and recovery time in network partitions. Needs root; 20 min. ARGS="--cases master".
 	bench/partition.py $(ARGS)
+
+bench-quorum: ## Quorum mode's throughput beside asynchronous replication and Valkey's WAIT, and its recovery times; 5 min.
+	scripts/with-peers.sh bench/quorum.py $(ARGS)
 
 bench-hosts: ## Event-bus recovery with 3 and 30 hosts. Needs root and 6 GB; 10 min. ARGS="--counts 3".
 	bench/hosts.py $(ARGS)
