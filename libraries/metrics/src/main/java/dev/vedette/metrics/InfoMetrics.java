@@ -59,6 +59,7 @@ public final class InfoMetrics {
         InfoMetrics metrics = new InfoMetrics(info, node, into);
         up(node, true, into);
         PlainFields.add(info, node, into);
+        QuorumMetrics.add(info, node, into);
         metrics.identity(nowMillis);
         metrics.eachField();
         if (!info.text("role").isEmpty()) {

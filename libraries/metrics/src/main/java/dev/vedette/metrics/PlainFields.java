@@ -25,11 +25,11 @@ final class PlainFields {
         }
     }
 
-    /** Parses a number. Returns 1 for "ok", 0 for "err" and NaN for any other text. */
+    /** Parses a number. Returns 1 for "ok", 0 for "err" or "fail", and NaN for any other text. */
     static double value(String text) {
         return switch (text) {
             case "ok" -> 1;
-            case "err" -> 0;
+            case "err", "fail" -> 0;
             default -> {
                 try {
                     yield Double.parseDouble(text);
