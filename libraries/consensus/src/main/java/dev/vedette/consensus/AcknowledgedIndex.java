@@ -1,0 +1,79 @@
+package dev.vedette.consensus;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A lower bound of the last log index that this voter has fsynced and acknowledged, stored beside the log.
+ *
+ * <p>Ratis treats a truncated log as an interrupted write and continues without the lost entries. A voter that forgets
+ * an acknowledged entry can elect a leader that lacks it, so {@link RaftFiles} compares the log with this bound. Raising
+ * the bound needs no fsync, since a stale value is still a lower bound. Thread-safe.
+ */
+final class AcknowledgedIndex implements Closeable {
+
+    private static final int LENGTH = 2 * Long.BYTES;
+
+    // Not a FileChannel, which would be closed when Ratis interrupts a thread.
+    private final RandomAccessFile file;
+    private long index;
+
+    private AcknowledgedIndex(RandomAccessFile file, long index) {
+        this.file = file;
+        this.index = index;
+    }
+
+    /** Creates the file for an empty log. */
+    static void create(Path path) throws IOException {
+        try (AcknowledgedIndex empty = new AcknowledgedIndex(new RandomAccessFile(path.toFile(), "rw"), -1)) {
+            empty.write(-1);
+            empty.file.getFD().sync();
+        }
+    }
+
+    static AcknowledgedIndex open(Path path) throws IOException {
+        long stored = read(path);
+        return new AcknowledgedIndex(new RandomAccessFile(path.toFile(), "rw"), stored);
+    }
+
+    static long read(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            throw new DamagedFileException(path, "it is missing");
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(path));
+        if (bytes.remaining() != LENGTH || bytes.getLong(0) != ~bytes.getLong(Long.BYTES)) {
+            throw new DamagedFileException(path, "wrong length or checksum");
+        }
+        return bytes.getLong(0);
+    }
+
+    /** Records that the log is fsynced up to this index. */
+    synchronized void raise(long fsynced) throws IOException {
+        if (fsynced > index) {
+            write(fsynced);
+        }
+    }
+
+    /** Records, durably, that a leader may replace the entries after this index. */
+    synchronized void lower(long kept) throws IOException {
+        if (kept < index) {
+            write(kept);
+            file.getFD().sync();
+        }
+    }
+
+    private void write(long value) throws IOException {
+        file.seek(0);
+        file.write(ByteBuffer.allocate(LENGTH).putLong(value).putLong(~value).array());
+        index = value;
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,0 +1,170 @@
+package dev.vedette.consensus;
+
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+
+/** The sending half of the Ratis transport. Ratis calls it on its own threads, which block until the reply arrives. */
+final class CarrierRpc implements RaftServerRpc, ServerFactory {
+
+    private static final long TIMEOUT_MS = 1_000;
+    private static final long SNAPSHOT_TIMEOUT_MS = 5_000;
+
+    /** Sends a request from any thread, and returns the payload of its reply. */
+    interface Sender {
+        CompletableFuture<Buffer> send(Voter to, Envelope.Kind kind, Buffer payload, long timeoutMs);
+    }
+
+    private final Sender sender;
+    private final Map<RaftPeerId, Voter> peers = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<Buffer>> inFlight = new ConcurrentHashMap<>();
+    private volatile boolean open;
+
+    CarrierRpc(Sender sender) {
+        this.sender = sender;
+    }
+
+    /** Lets requests through. Until then the voter has no effect on its peers. */
+    void open() {
+        open = true;
+    }
+
+    /** Makes the leader send its commit index now, so that followers need not wait for the next heartbeat. */
+    void announceCommit() {
+        appenders.values().removeIf(appender -> !appender.getServer().getInfo().isLeader());
+        appenders.values().forEach(LogAppender::triggerHeartbeat);
+    }
+
+    /** Returns the milliseconds since this leader last received a reply from the voter. */
+    long sinceLastReplyMs(String voterId) {
+        LogAppender appender = appenders.get(RaftPeerId.valueOf(voterId));
+        return appender == null
+                ? 0
+                : appender.getFollower().getLastRpcResponseTime().elapsedTimeMs();
+    }
+
+    @Override
+    public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+        LogAppender appender = ServerFactory.super.newLogAppender(server, state, follower);
+        appenders.put(follower.getId(), appender);
+        return appender;
+    }
+
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        return RequestVoteReplyProto.parseFrom(call(Envelope.Kind.REQUEST_VOTE, request.getServerRequest(), request));
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
+        return AppendEntriesReplyProto.parseFrom(
+                call(Envelope.Kind.APPEND_ENTRIES, request.getServerRequest(), request));
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+        try {
+            return InstallSnapshotReplyProto.parseFrom(
+                    call(Envelope.Kind.INSTALL_SNAPSHOT, request.getServerRequest(), request));
+        } catch (IOException failure) {
+            // Ratis retries a snapshot without a delay, and would spin while the voter is down.
+            try {
+                Thread.sleep(100);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return StartLeaderElectionReplyProto.parseFrom(
+                call(Envelope.Kind.START_ELECTION, request.getServerRequest(), request));
+    }
+
+    private byte[] call(Envelope.Kind kind, RaftRpcRequestProto header, MessageLite request) throws IOException {
+        Voter to = peers.get(RaftPeerId.valueOf(header.getReplyId()));
+        if (!open || to == null) {
+            throw new IOException("not connected");
+        }
+        long timeoutMs = kind == Envelope.Kind.INSTALL_SNAPSHOT ? SNAPSHOT_TIMEOUT_MS : TIMEOUT_MS;
+        CompletableFuture<Buffer> reply = sender.send(to, kind, Buffer.buffer(request.toByteArray()), timeoutMs);
+        long thread = Thread.currentThread().threadId();
+        inFlight.put(thread, reply);
+        try {
+            return reply.get(timeoutMs, TimeUnit.MILLISECONDS).getBytes();
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        } catch (ExecutionException | TimeoutException | CancellationException failure) {
+            // A plain IOException makes Ratis retry. An InterruptedIOException would stop its log appender.
+            throw new IOException("request to " + to.address() + " failed", failure);
+        } finally {
+            inFlight.remove(thread);
+        }
+    }
+
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> added) {
+        added.forEach(peer -> peers.put(peer.getId(), RaftReplica.voter(peer)));
+    }
+
+    @Override
+    public void close() {
+        open = false;
+        inFlight.values().forEach(reply -> reply.cancel(false));
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {}
+
+    @Override
+    public @Nullable InetSocketAddress getInetSocketAddress() {
+        return null;
+    }
+
+    @Override
+    public RaftServerRpc newRaftServerRpc(RaftServer server) {
+        return this;
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return new CarrierRpcType();
+    }
+}

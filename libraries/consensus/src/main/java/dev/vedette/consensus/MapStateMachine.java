@@ -1,0 +1,151 @@
+package dev.vedette.consensus;
+
+import dev.vedette.file.Fsync;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapRules;
+import dev.vedette.topology.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/** Applies committed changes to the map with {@link MapRules}, and takes and loads snapshots. Runs on Ratis's threads. */
+final class MapStateMachine extends BaseStateMachine {
+
+    /** Receives notifications on Ratis's threads. */
+    interface Observer {
+        /** The entry at this index is about to be applied. It is committed and fsynced. */
+        void committed(long index) throws IOException;
+
+        /** The map, the leader or the role may have changed. */
+        void changed();
+    }
+
+    private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+    private final Observer observer;
+    private volatile ClusterMap map;
+    private volatile boolean paused;
+    private volatile @Nullable Throwable failure;
+
+    MapStateMachine(ClusterMap first, Observer observer) {
+        this.map = first;
+        this.observer = observer;
+    }
+
+    ClusterMap map() {
+        return map;
+    }
+
+    /** Returns the error that stops this voter, or null. */
+    @Nullable
+    Throwable failure() {
+        return failure;
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
+        super.initialize(server, groupId, raftStorage);
+        storage.init(raftStorage);
+        load(storage.getLatestSnapshot());
+    }
+
+    @Override
+    public void pause() {
+        paused = true;
+    }
+
+    @Override
+    public LifeCycle.State getLifeCycleState() {
+        return paused ? LifeCycle.State.PAUSED : LifeCycle.State.RUNNING;
+    }
+
+    /** Loads the snapshot that the leader has installed. Ratis does not fsync it. */
+    @Override
+    public void reinitialize() throws IOException {
+        SingleFileSnapshotInfo installed = storage.loadLatestSnapshot();
+        Path file = installed.getFile().getPath();
+        SnapshotFile.fsync(file);
+        Fsync.parentOf(file.resolveSibling(""));
+        load(installed);
+        paused = false;
+        observer.changed();
+    }
+
+    private void load(@Nullable SingleFileSnapshotInfo snapshot) throws IOException {
+        if (snapshot != null) {
+            map = SnapshotFile.read(snapshot.getFile().getPath());
+            setLastAppliedTermIndex(snapshot.getTermIndex());
+        }
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = transaction.getLogEntry();
+        Verdict verdict;
+        try {
+            observer.committed(entry.getIndex());
+            verdict = apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
+        } catch (IOException | RuntimeException cannotApply) {
+            // Skipping the entry would make this voter's map differ from the others'. Throwing stops Ratis.
+            failure = new IOException(
+                    "cannot apply Raft log entry " + entry.getIndex() + ": " + cannotApply.getMessage(), cannotApply);
+            throw new IllegalStateException(cannotApply);
+        }
+        updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+        observer.changed();
+        return CompletableFuture.completedFuture(
+                Message.valueOf(ByteString.copyFrom(Payloads.verdict(verdict).getBytes())));
+    }
+
+    private Verdict apply(byte[] change) {
+        Outcome result = MapRules.apply(map, Payloads.change(change));
+        map = result.map();
+        return new Verdict(map.version(), result.refusal());
+    }
+
+    @Override
+    public long takeSnapshot() throws IOException {
+        TermIndex last = getLastAppliedTermIndex();
+        Path file = storage.getSnapshotFile(last.getTerm(), last.getIndex()).toPath();
+        storage.updateLatestSnapshot(
+                new SingleFileSnapshotInfo(new FileInfo(file, SnapshotFile.write(file, map)), last));
+        return last.getIndex();
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return storage;
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        observer.changed();
+    }
+
+    @Override
+    public void notifyLeaderReady() {
+        observer.changed();
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+        failure = cause;
+        observer.changed();
+    }
+}

@@ -1,0 +1,165 @@
+package dev.vedette.consensus;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+
+/**
+ * Checks a group's directory before Ratis opens it, without changing it. Ratis would recreate missing files and shorten
+ * a truncated log, after which the voter could contradict its earlier votes and acknowledgements.
+ */
+final class RaftFiles {
+
+    private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-\\d+)?");
+    private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
+    private static final Pattern VOTED_FOR = Pattern.compile("(?m)^votedFor=[\\w-]*\\R");
+
+    private final Path directory;
+    private long lastIndex = -1;
+    private long lastTerm;
+
+    private RaftFiles(Path directory) {
+        this.directory = directory;
+    }
+
+    static Path acknowledgedIndex(Path groupDirectory) {
+        return groupDirectory.resolve("acknowledged");
+    }
+
+    /** Throws {@link DamagedFileException} unless the directory holds everything that the voter has promised. */
+    static void verify(Path groupDirectory) throws IOException {
+        new RaftFiles(groupDirectory).verify();
+    }
+
+    private void verify() throws IOException {
+        Path current = directory.resolve("current");
+        if (!Files.isDirectory(current)) {
+            throw new DamagedFileException(current, "it is missing");
+        }
+        verifySnapshot();
+        verifyMembership(current.resolve("raft-meta.conf"), lastIndex >= 0);
+        Path newest = verifyLog(current);
+        long acknowledged = AcknowledgedIndex.read(acknowledgedIndex(directory));
+        if (lastIndex < acknowledged) {
+            throw new DamagedFileException(
+                    newest, "the log ends at entry " + lastIndex + ", but entry " + acknowledged + " was acknowledged");
+        }
+        verifyVote(current.resolve("raft-meta"));
+    }
+
+    private void verifySnapshot() throws IOException {
+        Path newest = null;
+        for (Path file : list(directory.resolve("sm"))) {
+            Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
+            // A snapshot without its checksum file is incomplete, and the log has not been purged for it.
+            if (name.matches() && SnapshotFile.isComplete(file) && Long.parseLong(name.group(2)) > lastIndex) {
+                newest = file;
+                lastTerm = Long.parseLong(name.group(1));
+                lastIndex = Long.parseLong(name.group(2));
+            }
+        }
+        if (newest != null) {
+            var _ = SnapshotFile.read(newest);
+        }
+    }
+
+    private static void verifyMembership(Path file, boolean required) throws IOException {
+        if (!Files.exists(file)) {
+            if (required) {
+                throw new DamagedFileException(file, "it is missing");
+            }
+            return;
+        }
+        try {
+            if (LogEntryProto.parseFrom(Files.readAllBytes(file))
+                            .getConfigurationEntry()
+                            .getPeersCount()
+                    == 0) {
+                throw new DamagedFileException(file, "it lists no voters");
+            }
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new DamagedFileException(file, "it cannot be parsed");
+        }
+    }
+
+    /** Reads all segments. Returns the newest one, or the directory if there is none. */
+    private Path verifyLog(Path current) throws IOException {
+        Map<Long, Path> segments = new TreeMap<>();
+        for (Path file : list(current)) {
+            Matcher name = SEGMENT.matcher(String.valueOf(file.getFileName()));
+            if (name.matches()) {
+                segments.put(Long.parseLong(name.group(1)), file);
+            }
+        }
+        Path newest = current;
+        for (Map.Entry<Long, Path> segment : segments.entrySet()) {
+            long start = segment.getKey();
+            newest = segment.getValue();
+            if (start > lastIndex + 1) {
+                throw new DamagedFileException(
+                        newest, "the snapshot or segment with entry " + (start - 1) + " is missing");
+            }
+            long end = start + countEntries(newest) - 1;
+            if (!newest.endsWith("log_inprogress_" + start) && !newest.endsWith("log_" + start + "-" + end)) {
+                throw new DamagedFileException(newest, "it ends at entry " + end);
+            }
+            lastIndex = Math.max(lastIndex, end);
+        }
+        return newest;
+    }
+
+    private int countEntries(Path segment) throws IOException {
+        if (!Files.isReadable(segment)) {
+            throw new AccessDeniedException(segment.toString());
+        }
+        try {
+            return LogSegment.readSegmentFile(
+                    segment.toFile(),
+                    LogSegmentPath.matchLogSegment(segment).getStartEnd(),
+                    RatisSettings.MAX_BATCH,
+                    CorruptionPolicy.EXCEPTION,
+                    null,
+                    entry -> lastTerm = Math.max(lastTerm, entry.getTerm()));
+        } catch (IOException | RuntimeException corrupt) {
+            throw new DamagedFileException(segment, "an entry is corrupt");
+        }
+    }
+
+    private void verifyVote(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            throw new DamagedFileException(file, "it is missing");
+        }
+        String text = Files.readString(file, ISO_8859_1);
+        Matcher term = TERM.matcher(text);
+        if (!term.find() || !VOTED_FOR.matcher(text).find()) {
+            throw new DamagedFileException(file, "it lacks the term or the vote");
+        }
+        if (Long.parseLong(term.group(1)) < lastTerm) {
+            throw new DamagedFileException(file, "it is older than the log");
+        }
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+}

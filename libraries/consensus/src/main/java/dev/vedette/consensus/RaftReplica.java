@@ -1,0 +1,279 @@
+package dev.vedette.consensus;
+
+import dev.vedette.file.FileErrors;
+import dev.vedette.file.Fsync;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Founding;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+
+/** One running Ratis server. Thread-safe. Methods block unless they only return state. */
+final class RaftReplica {
+
+    private static final long UNRESPONSIVE_MS = 1_000;
+
+    private final RaftServer server;
+    private final RaftServer.Division division;
+    private final CarrierRpc transport;
+    private final MapStateMachine machine;
+    private final AcknowledgedIndex acknowledged;
+    private final ClientId clientId = ClientId.randomId();
+    private final AtomicLong callIds = new AtomicLong();
+    private final Object logUpdates = new Object();
+
+    /**
+     * Starts Ratis. It sends nothing until {@link #connect}.
+     *
+     * @param fresh true to create the group's directory, false to verify and reopen it
+     * @param changed called on any thread when the map or the status may have changed
+     */
+    RaftReplica(
+            Path directory, String selfId, Founding founding, boolean fresh, CarrierRpc.Sender sender, Runnable changed)
+            throws IOException {
+        RatisSettings.silenceLogging();
+        String groupId = Payloads.groupId(founding);
+        Path groupDirectory = directory.resolve(groupId);
+        if (fresh) {
+            AcknowledgedIndex.create(RaftFiles.acknowledgedIndex(Files.createDirectories(groupDirectory)));
+        } else {
+            RaftFiles.verify(groupDirectory);
+        }
+        AcknowledgedIndex bound = AcknowledgedIndex.open(RaftFiles.acknowledgedIndex(groupDirectory));
+        CarrierRpc rpc = new CarrierRpc(sender);
+        acknowledged = bound;
+        transport = rpc;
+        machine = new MapStateMachine(founding.map(), new MapStateMachine.Observer() {
+            @Override
+            public void committed(long index) throws IOException {
+                bound.raise(index);
+                rpc.announceCommit();
+            }
+
+            @Override
+            public void changed() {
+                changed.run();
+            }
+        });
+        // A voter that is added later starts without a membership, so it cannot campaign before the leader sends one.
+        boolean founder = founding.voters().containsKey(selfId);
+        RaftGroup group = RaftGroup.valueOf(
+                RaftGroupId.valueOf(UUID.fromString(groupId)), founder ? peers(Voter.of(founding)) : List.of());
+        server = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(selfId))
+                .setGroup(group)
+                .setOption(StartupOption.RECOVER)
+                .setStateMachine(machine)
+                .setProperties(RatisSettings.properties(directory))
+                .setParameters(CarrierRpcType.parameters(rpc))
+                .build();
+        try {
+            server.start();
+            division = server.getDivision(group.getGroupId());
+            Fsync.path(groupDirectory.resolve("current"));
+            Fsync.path(groupDirectory);
+        } catch (IOException | RuntimeException failure) {
+            server.close();
+            bound.close();
+            throw new IOException(rootMessage(failure), failure);
+        }
+    }
+
+    void connect() {
+        transport.open();
+    }
+
+    ClusterMap map() {
+        return machine.map();
+    }
+
+    /** Returns false once Ratis has stopped itself: after an error, or because the group does not list this voter. */
+    boolean isRunning() {
+        return machine.failure() == null && division.getInfo().isAlive();
+    }
+
+    /** Returns the error that stopped Ratis, or null. */
+    @Nullable
+    String failure() {
+        Throwable cause = machine.failure();
+        return cause == null ? null : rootMessage(cause);
+    }
+
+    private static String rootMessage(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IOException io) {
+                return FileErrors.describe(io);
+            }
+        }
+        return failure.toString();
+    }
+
+    VoterStatus status() {
+        DivisionInfo info = division.getInfo();
+        boolean leads = info.isLeader() && info.isLeaderReady();
+        String leaderId = String.valueOf(info.getLeaderId());
+        List<Voter> voters = voters();
+        Voter leader = null;
+        Map<String, Long> unresponsive = new HashMap<>();
+        for (Voter voter : voters) {
+            if (voter.id().equals(leaderId)) {
+                leader = voter;
+            } else if (leads && transport.sinceLastReplyMs(voter.id()) > UNRESPONSIVE_MS) {
+                unresponsive.put(voter.id(), transport.sinceLastReplyMs(voter.id()));
+            }
+        }
+        VoterStatus.Role role = leads ? VoterStatus.Role.LEADER : VoterStatus.Role.FOLLOWER;
+        return new VoterStatus(role, leader, info.getCurrentTerm(), voters, Map.copyOf(unresponsive), null);
+    }
+
+    /** Returns false until the last membership change is committed. */
+    boolean membershipIsStable() {
+        RaftConfiguration membership = division.getRaftConf();
+        return membership.getPreviousPeers().isEmpty()
+                && membership.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex();
+    }
+
+    private List<Voter> voters() {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .map(RaftReplica::voter)
+                .sorted(Comparator.comparing(Voter::id))
+                .toList();
+    }
+
+    /** Handles a request from another voter's {@link CarrierRpc}. */
+    Buffer handle(Envelope.Kind kind, Buffer payload) throws IOException {
+        byte[] bytes = payload.getBytes();
+        MessageLite reply = switch (kind) {
+            case REQUEST_VOTE -> server.requestVote(RequestVoteRequestProto.parseFrom(bytes));
+            case APPEND_ENTRIES -> append(AppendEntriesRequestProto.parseFrom(bytes));
+            case INSTALL_SNAPSHOT -> {
+                synchronized (logUpdates) {
+                    yield server.installSnapshot(InstallSnapshotRequestProto.parseFrom(bytes));
+                }
+            }
+            case START_ELECTION -> server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(bytes));
+            default -> throw new IllegalArgumentException("not a Ratis request: " + kind);
+        };
+        return Buffer.buffer(reply.toByteArray());
+    }
+
+    /** Appends one request at a time, as Ratis's own transports do; a carrier may deliver duplicates concurrently. */
+    private AppendEntriesReplyProto append(AppendEntriesRequestProto request) throws IOException {
+        synchronized (logUpdates) {
+            int count = request.getEntriesCount();
+            if (count > 0 && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
+                acknowledged.lower(Math.max(
+                        request.getEntries(0).getIndex() - 1,
+                        division.getRaftLog().getLastCommittedIndex()));
+            }
+            AppendEntriesReplyProto reply = server.appendEntries(request);
+            if (count > 0 && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+                acknowledged.raise(request.getEntries(count - 1).getIndex());
+            }
+            return reply;
+        }
+    }
+
+    /** Appends a change to this leader's log. Returns the encoded {@link Verdict} once it is committed. */
+    CompletableFuture<Buffer> propose(Buffer change) throws IOException {
+        RaftClientRequest request = RaftClientRequest.newBuilder()
+                .setClientId(clientId)
+                .setServerId(server.getId())
+                .setGroupId(division.getMemberId().getGroupId())
+                .setCallId(callIds.incrementAndGet())
+                .setMessage(Message.valueOf(ByteString.copyFrom(change.getBytes())))
+                .setType(RaftClientRequest.writeRequestType())
+                .build();
+        return server.submitClientRequestAsync(request)
+                .thenApply(reply ->
+                        Buffer.buffer(succeeded(reply).getMessage().getContent().toByteArray()));
+    }
+
+    /** Adds and removes at most one voter each, in one joint-consensus change. A new voter first catches up. */
+    CompletableFuture<Buffer> changeVoters(@Nullable Voter add, @Nullable String removeId) throws IOException {
+        List<Voter> current = voters();
+        List<Voter> wanted = new ArrayList<>(current);
+        wanted.removeIf(voter -> voter.id().equals(removeId));
+        if (add != null && wanted.stream().noneMatch(voter -> voter.id().equals(add.id()))) {
+            wanted.add(add);
+        }
+        if (wanted.isEmpty()) {
+            throw new ConsensusException("the last voter cannot be removed");
+        }
+        SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(peers(current))
+                .setServersInNewConf(peers(wanted))
+                .build();
+        return server.setConfigurationAsync(new SetConfigurationRequest(
+                        clientId,
+                        server.getId(),
+                        division.getMemberId().getGroupId(),
+                        callIds.incrementAndGet(),
+                        arguments))
+                .thenApply(reply -> {
+                    var _ = succeeded(reply);
+                    return Buffer.buffer();
+                });
+    }
+
+    private static RaftClientReply succeeded(RaftClientReply reply) {
+        if (reply.isSuccess()) {
+            return reply;
+        }
+        throw new ConsensusException(
+                reply.getNotLeaderException() != null
+                        ? "it is no longer the leader"
+                        : String.valueOf(reply.getException()));
+    }
+
+    void close() throws IOException {
+        transport.close();
+        try (acknowledged) {
+            server.close();
+        }
+    }
+
+    private static List<RaftPeer> peers(List<Voter> voters) {
+        return voters.stream()
+                .map(voter -> RaftPeer.newBuilder()
+                        .setId(voter.id())
+                        .setAddress(voter.address())
+                        .build())
+                .toList();
+    }
+
+    static Voter voter(RaftPeer peer) {
+        return new Voter(peer.getId().toString(), peer.getAddress());
+    }
+}

@@ -1,0 +1,122 @@
+package dev.vedette.consensus;
+
+import static dev.vedette.consensus.TestGroup.addSlot;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.consensus.VoterStatus.Role;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.topology.SlotSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A voter never votes with files that may have lost something. */
+class DamagedFilesIT {
+
+    @Test
+    void everyDamagedFileIsReportedAndLeftUnchanged(@TempDir Path home) throws IOException {
+        try (TestGroup group = new TestGroup(home)) {
+            group.found("a");
+            group.commit("a", addSlot(0));
+            Voter voter = group.self("a");
+            group.stop("a");
+            List<Path> files = files(group.directory("a"));
+            assertEquals(7, files.size());
+            for (Path file : files) {
+                byte[] intact = Files.readAllBytes(file);
+                if (file.toString().contains("log_")) {
+                    // The snapshot taken at the stop covers the log; the test below has a log that is needed.
+                    continue;
+                }
+                for (byte[] damaged :
+                        List.of(new byte[0], Arrays.copyOf(intact, intact.length / 3), new byte[intact.length])) {
+                    Files.write(file, damaged);
+                    assertReported(group, file, voter);
+                    assertArrayEquals(damaged, Files.readAllBytes(file));
+                }
+                if (!file.toString().contains("snapshot")) {
+                    Files.delete(file);
+                    assertReported(group, file, voter);
+                }
+                Files.write(file, intact);
+            }
+            group.start("a");
+            assertEquals(voter, group.self("a"));
+            group.awaitSlots("a", SlotSet.of(0, 0));
+        }
+    }
+
+    @Test
+    void aTruncatedLogIsReportedAndTheVoterCanBeAddedAgain(@TempDir Path home) throws IOException {
+        try (TestGroup group = new TestGroup(home)) {
+            group.found("a", "b", "c");
+            group.commit("a", addSlot(0));
+            group.awaitSlots("c", SlotSet.of(0, 0));
+            Voter voter = group.self("c");
+            group.stop("c");
+            Path log = home;
+            for (Path file : files(group.directory("c"))) {
+                if (file.toString().contains("snapshot")) {
+                    // After kill -9 there is no final snapshot.
+                    Files.delete(file);
+                } else if (file.toString().contains("log_inprogress")) {
+                    log = file;
+                }
+            }
+            byte[] intact = Files.readAllBytes(log);
+            byte[] flipped = intact.clone();
+            flipped[intact.length / 2] ^= 1;
+            for (byte[] damaged : List.of(flipped, new byte[0], Arrays.copyOf(intact, intact.length - 1))) {
+                Files.write(log, damaged);
+                assertReported(group, log, voter);
+            }
+
+            group.start("c");
+            Identity identity = group.call("a", member -> member.identify("c"));
+            assertTrue(identity.failed());
+            group.call("a", member -> member.changeVoters(identity.voter(), voter.id()));
+            group.awaitSlots("c", SlotSet.of(0, 0));
+            assertTrue(files(group.directory("c")).stream()
+                    .anyMatch(file -> file.toString().matches(".*/damaged-.*/log_inprogress.*")));
+        }
+    }
+
+    @Test
+    void anUnusableDirectoryIsReportedAndRetried(@TempDir Path home) throws IOException {
+        try (TestGroup group = new TestGroup(home)) {
+            Files.writeString(group.directory("a"), "not a directory");
+            group.start("a");
+            assertTrue(
+                    String.valueOf(group.status("a").error())
+                            .startsWith("Cannot use the Raft directory " + group.directory("a")),
+                    group.status("a").error());
+            Files.delete(group.directory("a"));
+            Eventually.equal("a's role", Role.SPARE, () -> group.status("a").role());
+        }
+    }
+
+    private static void assertReported(TestGroup group, Path file, Voter former) {
+        group.start(former.address());
+        VoterStatus status = group.status(former.address());
+        assertEquals(Role.FAILED, status.role(), "role with a damaged " + file);
+        assertTrue(String.valueOf(status.error()).contains(file + " is damaged"), status.error());
+        assertNotEquals(former.id(), group.self(former.address()).id());
+        group.stop(former.address());
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.filter(file -> Files.isRegularFile(file) && !file.endsWith("in_use.lock"))
+                    .sorted()
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.vedette.consensus;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.vedette.testkit.Eventually;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Founding;
+import dev.vedette.topology.Leader;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.SlotSet;
+import dev.vedette.topology.WriteQuorum;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Members in one JVM, connected by a carrier that can be partitioned. A member's name is its address. */
+final class TestGroup implements AutoCloseable {
+
+    static final String SHARD = "shard";
+
+    private final Vertx vertx = Vertx.vertx();
+    private final Context context = vertx.getOrCreateContext();
+    private final Path home;
+    private final Map<String, ConsensusMember> members = new ConcurrentHashMap<>();
+    private final Map<String, ClusterMap> maps = new ConcurrentHashMap<>();
+    private volatile Set<String> isolated = Set.of();
+
+    TestGroup(Path home) {
+        this.home = home;
+    }
+
+    static ClusterMap firstMap(String clusterId) {
+        return ClusterMap.ofLoneNode(
+                clusterId, SHARD, WriteQuorum.OFF, new Leader("node", "start", "copy"), Endpoint.of("host", 1));
+    }
+
+    static MapChange addSlot(int slot) {
+        return new MapChange.AddSlots(SHARD, SlotSet.of(slot, slot));
+    }
+
+    Path directory(String name) {
+        return home.resolve(name);
+    }
+
+    void start(String... names) {
+        for (String name : names) {
+            ConsensusMember.Listener listener = new ConsensusMember.Listener() {
+                @Override
+                public void onMap(ClusterMap map) {
+                    maps.put(name, map);
+                }
+
+                @Override
+                public void onStatus(VoterStatus status) {}
+            };
+            Carrier carrier = (to, request) -> deliver(name, to.address(), request);
+            members.put(name, await(() -> ConsensusMember.open(context, directory(name), name, carrier, listener)));
+        }
+    }
+
+    private Future<Buffer> deliver(String from, String to, Buffer request) {
+        if (isolated.contains(from) != isolated.contains(to)) {
+            return Promise.<Buffer>promise().future();
+        }
+        ConsensusMember target = members.get(to);
+        return target == null ? Future.failedFuture("connection refused") : target.receive(request);
+    }
+
+    void stop(String... names) {
+        for (String name : names) {
+            await(requireNonNull(members.remove(name))::close);
+            maps.remove(name);
+        }
+    }
+
+    /** Drops all requests between these members and the others. */
+    void isolate(String... names) {
+        isolated = Set.of(names);
+    }
+
+    Founding founding(ClusterMap map, String... names) {
+        Map<String, String> voters = new HashMap<>();
+        for (String name : names) {
+            voters.put(self(name).id(), name);
+        }
+        return new Founding(voters, map);
+    }
+
+    /** Starts the members, founds a group of them and waits for its first leader. */
+    Founding found(String... names) {
+        start(names);
+        Founding founding = founding(firstMap("cluster"), names);
+        for (String name : names) {
+            call(name, member -> member.found(founding));
+        }
+        awaitVoters(names[0], names);
+        return founding;
+    }
+
+    /** Waits until one of the members leads, and returns its name. */
+    String leader(String... names) {
+        return Eventually.match(
+                "a leader",
+                () -> List.of(names).stream()
+                        .filter(name -> status(name).role() == VoterStatus.Role.LEADER)
+                        .findAny()
+                        .orElse(""),
+                name -> !name.isEmpty());
+    }
+
+    /** Commits a change through a member, however long the election takes. */
+    void commit(String name, MapChange change) {
+        Eventually.equal(
+                "a commit through " + name,
+                true,
+                () -> call(name, member -> member.propose(change).map(true).otherwise(false)));
+    }
+
+    void awaitSlots(String name, SlotSet slots) {
+        Eventually.equal(
+                name + "'s slots",
+                slots,
+                () -> maps.containsKey(name) ? map(name).onlyShard().slots() : null);
+    }
+
+    void awaitVoters(String name, String... addresses) {
+        Eventually.equal(
+                name + "'s voters",
+                List.of(addresses),
+                () -> maps.containsKey(name) ? map(name).voters() : null);
+    }
+
+    /** Returns the last map that the member's listener has received. */
+    ClusterMap map(String name) {
+        return requireNonNull(maps.get(name));
+    }
+
+    Voter self(String name) {
+        return call(name, member -> Future.succeededFuture(member.self()));
+    }
+
+    VoterStatus status(String name) {
+        return call(name, member -> Future.succeededFuture(member.status()));
+    }
+
+    <T> T call(String name, Function<ConsensusMember, Future<T>> action) {
+        return await(() -> action.apply(requireNonNull(members.get(name))));
+    }
+
+    private <T> T await(Supplier<Future<T>> action) {
+        Promise<T> result = Promise.promise();
+        context.runOnContext(v -> action.get().onComplete(result));
+        return result.future().timeout(2, TimeUnit.MINUTES).await();
+    }
+
+    @Override
+    public void close() {
+        stop(members.keySet().toArray(String[]::new));
+        vertx.close().await();
+    }
+}
