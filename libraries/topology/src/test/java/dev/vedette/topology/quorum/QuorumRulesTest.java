@@ -1,0 +1,106 @@
+package dev.vedette.topology.quorum;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Copy;
+import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Leader;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.MapRules;
+import dev.vedette.topology.WriteQuorum;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The timing and fencing details that the simulation's invariants do not pin down. */
+class QuorumRulesTest {
+
+    private static final Leader M = new Leader("m", "s", "c");
+    private static final Copy P = new Copy("p", "c");
+    private static final Copy Q = new Copy("q", "c");
+
+    private ClusterMap map = ClusterMap.ofGroup("g", WriteQuorum.MAJORITY, M, Endpoint.of("m", 1), false, 3, 5);
+    private QuorumState state = QuorumState.start(M, Endpoint.of("m", 1), null);
+    private long nowMs;
+    private long streamEnd = 100;
+
+    private void handle(QuorumEvent event) {
+        state = QuorumRules.step(state, event, nowMs, streamEnd).state();
+    }
+
+    private void commitProposals() {
+        state.proposals().forEach(change -> map = MapRules.apply(map, change).map());
+        handle(new QuorumEvent.MapReceived(map));
+    }
+
+    private void leadThreeCopies() {
+        commitProposals();
+        assertEquals(Blocker.TOO_FEW_COPIES, state.blocker());
+        for (Copy copy : List.of(P, Q)) {
+            handle(new QuorumEvent.Acked(copy, 5, 100));
+            commitProposals();
+        }
+        assertEquals(List.of(M.copy(), P, Q), map.onlyShard().inSync());
+        assertEquals(100, state.committed());
+        streamEnd = 200;
+        handle(new QuorumEvent.Tick());
+    }
+
+    @Test
+    void anUnresponsiveReplicaIsRemovedAfterHalfASecond() {
+        leadThreeCopies();
+        nowMs = 499;
+        handle(new QuorumEvent.Acked(P, 5, 200));
+        assertEquals(List.of(), state.proposals());
+        nowMs = 500;
+        handle(new QuorumEvent.Tick());
+        assertEquals(Blocker.WAITING_FOR_VOTERS, state.blocker());
+        assertEquals(100, state.committed());
+        commitProposals();
+        assertEquals(200, state.committed());
+        assertNull(state.blocker());
+    }
+
+    @Test
+    void aClosedLinkIsRemovedAtOnce() {
+        leadThreeCopies();
+        handle(new QuorumEvent.LinkClosed(Q));
+        commitProposals();
+        assertEquals(List.of(M.copy(), P), map.onlyShard().inSync());
+    }
+
+    @Test
+    void aMasterThatReachesNoReplicaKeepsThemAllListed() {
+        leadThreeCopies();
+        nowMs = 600;
+        handle(new QuorumEvent.Tick());
+        assertEquals(List.of(), state.proposals());
+        assertEquals(Blocker.REPLICAS_UNRESPONSIVE, state.blocker());
+        assertEquals(400, state.blockedMs(1000));
+    }
+
+    @Test
+    void acknowledgementsOfAnotherEpochOrCopyDoNotCount() {
+        leadThreeCopies();
+        handle(new QuorumEvent.Acked(P, 5, 200));
+        handle(new QuorumEvent.Acked(Q, 4, 200));
+        handle(new QuorumEvent.Acked(new Copy("q", "new"), 5, 200));
+        assertEquals(100, state.committed());
+    }
+
+    @Test
+    void foreignAndFencedMapsAreIgnored() {
+        leadThreeCopies();
+        assertFalse(state.accepts(ClusterMap.ofGroup("other", WriteQuorum.MAJORITY, M, Endpoint.of("m", 1), false, 3, 5)
+                .refounded(1)));
+        ClusterMap next =
+                MapRules.apply(map, new MapChange.SetVoters(List.of("v"))).map();
+        assertTrue(state.accepts(next));
+        handle(new QuorumEvent.Fenced(1));
+        assertFalse(state.accepts(next));
+        assertTrue(state.accepts(map.refounded(1)));
+    }
+}
