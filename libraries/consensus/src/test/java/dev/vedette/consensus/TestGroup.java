@@ -132,14 +132,14 @@ final class TestGroup implements AutoCloseable {
         Eventually.equal(
                 name + "'s slots",
                 slots,
-                () -> maps.containsKey(name) ? map(name).onlyShard().slots() : null);
+                () -> maps.containsKey(name) ? map(name).onlyShard().slots() : "no map");
     }
 
     void awaitVoters(String name, String... addresses) {
         Eventually.equal(
                 name + "'s voters",
                 List.of(addresses),
-                () -> maps.containsKey(name) ? map(name).voters() : null);
+                () -> maps.containsKey(name) ? map(name).voters() : "no map");
     }
 
     /** Returns the last map that the member's listener has received. */

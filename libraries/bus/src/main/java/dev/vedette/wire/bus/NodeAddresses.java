@@ -17,6 +17,11 @@ public record NodeAddresses(String node) {
         return "vedette.node." + node + ".replication";
     }
 
+    /** Returns the local address at which the voter of a cluster-mode server receives {@code ToVoter} records. */
+    public String voter() {
+        return "vedette.node." + node + ".voter";
+    }
+
     /** Returns the clustered address at which the node receives {@link NodeCommand} requests from the console. */
     public String command() {
         return "vedette.node." + node + ".command";
