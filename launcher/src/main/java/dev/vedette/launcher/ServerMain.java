@@ -93,7 +93,10 @@ public final class ServerMain {
         try {
             String more = commandLine.directives(log);
             Path file = commandLine.file() == null ? null : BytePath.of(commandLine.file());
-            return ServerConfig.parse(file, more, BytePath.workingDirectory(), false);
+            // The container image changes this default, as Redis's does.
+            return "no".equals(System.getenv("VEDETTE_PROTECTED_MODE"))
+                    ? ServerConfig.parseUnprotected(file, more, BytePath.workingDirectory())
+                    : ServerConfig.parse(file, more, BytePath.workingDirectory(), false);
         } catch (FatalConfigException e) {
             report(e);
         } catch (IOException e) {

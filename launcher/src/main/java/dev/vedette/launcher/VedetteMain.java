@@ -5,6 +5,7 @@ import dev.vedette.launcher.backup.CheckCommand;
 import dev.vedette.launcher.backup.ConvertCommand;
 import dev.vedette.launcher.backup.RestoreCommand;
 import dev.vedette.launcher.caches.CachesCommand;
+import dev.vedette.launcher.cli.CliCommand;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.family.DemoCommand;
 import dev.vedette.launcher.node.Version;
@@ -13,13 +14,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** {@code vedette}: the demo, backup, restore, data file checks, conversion and AOT caches. */
+/** {@code vedette}: the demo, the client, backup, restore, data file checks, conversion and AOT caches. */
 @Command(
         name = "vedette",
         mixinStandardHelpOptions = true,
         versionProvider = VedetteMain.Versions.class,
         subcommands = {
             DemoCommand.class,
+            CliCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             CheckCommand.class,
@@ -36,7 +38,8 @@ public final class VedetteMain implements Runnable {
 
     /** Runs a subcommand and exits with its status. */
     public static void main(String[] arguments) {
-        ProcessEnd.exit(RawArguments.execute(new VedetteMain(), arguments));
+        boolean cli = arguments.length > 0 && arguments[0].equals("cli");
+        ProcessEnd.exit(cli ? CliCommand.execute(arguments) : RawArguments.execute(new VedetteMain(), arguments));
     }
 
     @Override

@@ -84,7 +84,20 @@ public final class ServerConfig {
      */
     public static ServerConfig parse(@Nullable Path file, String more, Path workingDirectory, boolean sentinel)
             throws FatalConfigException {
+        return parse(new ServerConfig(workingDirectory), file, more, sentinel);
+    }
+
+    /** Like {@link #parse} for a server, but protected mode is off unless the configuration enables it. */
+    public static ServerConfig parseUnprotected(@Nullable Path file, String more, Path workingDirectory)
+            throws FatalConfigException {
         ServerConfig config = new ServerConfig(workingDirectory);
+        config.values.put(directive("protected-mode"), false);
+        return parse(config, file, more, false);
+    }
+
+    private static ServerConfig parse(ServerConfig config, @Nullable Path file, String more, boolean sentinel)
+            throws FatalConfigException {
+        Path workingDirectory = config.workingDirectory;
         config.sentinel = sentinel;
         if (sentinel) {
             // As in Redis, a sentinel defaults to port 26379 and has protected mode off.

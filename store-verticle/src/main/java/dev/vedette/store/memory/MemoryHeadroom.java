@@ -1,8 +1,6 @@
 package dev.vedette.store.memory;
 
-import dev.vedette.store.client.ClientBytes;
 import dev.vedette.store.instance.Clock;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.machine.MemoryBounds;
 import java.lang.System.Logger.Level;
 
@@ -28,19 +26,14 @@ public final class MemoryHeadroom {
 
     private static final long LOG_MILLIS = 60_000;
 
-    private final Keyspace keyspace;
-    private final ClientBytes clients;
     private final MemoryUse memory;
     private final Clock clock;
     private final System.Logger log;
-    private MemoryBounds bounds = MemoryBounds.ofProcess();
     private long leftBytes = Long.MAX_VALUE;
     private int bytesUntilCheck;
     private long loggedMillis;
 
-    MemoryHeadroom(Keyspace keyspace, ClientBytes clients, MemoryUse memory, Clock clock, System.Logger log) {
-        this.keyspace = keyspace;
-        this.clients = clients;
+    MemoryHeadroom(MemoryUse memory, Clock clock, System.Logger log) {
         this.memory = memory;
         this.clock = clock;
         this.log = log;
@@ -48,7 +41,7 @@ public final class MemoryHeadroom {
 
     /** For tests: overrides the process's memory limits. */
     public void setBounds(MemoryBounds newBounds) {
-        bounds = newBounds;
+        memory.bounds = newBounds;
         measure();
     }
 
@@ -81,28 +74,10 @@ public final class MemoryHeadroom {
 
     /** Remeasures the headroom. */
     public void measure() {
-        leftBytes = bounds.leftBytes(heapBytes(), offHeapBytes());
-        bytesUntilCheck = leftBytes < bounds.heapBytes() / 4
+        leftBytes = memory.leftBytes();
+        bytesUntilCheck = leftBytes < memory.bounds.heapBytes() / 4
                 ? 0
                 : Math.clamp(leftBytes / CHECK_INTERVAL_DIVISOR, CHECK_INTERVAL_BYTES_MIN, CHECK_INTERVAL_BYTES_MAX);
-    }
-
-    private long heapBytes() {
-        return dataBytes() + keyspace.copyOnWriteBytes() + clients.total();
-    }
-
-    /** Returns the heap bytes used by data. */
-    private long dataBytes() {
-        return keyspace.dataBytes() - keyspace.cellBytes();
-    }
-
-    /**
-     * Returns the off-heap usage. Free cells are estimated at a fixed 1/8, because new values reuse them and
-     * defragmentation releases any excess.
-     */
-    private long offHeapBytes() {
-        long cells = keyspace.cellBytes();
-        return cells + cells / 8 + memory.replicationBytes();
     }
 
     /**
@@ -110,8 +85,8 @@ public final class MemoryHeadroom {
      * the heap.
      */
     public long clientBytesMax() {
-        long heap = bounds.heapBytes();
-        long besideData = heap - heap / 8 - dataBytes();
+        long heap = memory.bounds.heapBytes();
+        long besideData = heap - heap / 8 - memory.heapDataBytes();
         return Math.clamp(besideData, heap / CLIENT_SHARE_MIN, heap / CLIENT_SHARE);
     }
 
@@ -121,9 +96,10 @@ public final class MemoryHeadroom {
             loggedMillis = now;
             log.log(
                     Level.WARNING,
-                    "Memory is nearly full, so writes are rejected. Data and clients use " + (heapBytes() >> 20)
-                            + " MB on the heap and " + (offHeapBytes() >> 20) + " MB off-heap; the limits are "
-                            + bounds + ". Set maxmemory with an eviction policy, or give the server more memory"
+                    "Memory is nearly full, so writes are rejected. Data and clients use "
+                            + (memory.onHeapBytes() >> 20)
+                            + " MB on the heap and " + (memory.offHeapBytes() >> 20) + " MB off-heap; the limits are "
+                            + memory.bounds + ". Set maxmemory with an eviction policy, or give the server more memory"
                             + " (for the heap: -Xmx in VEDETTE_JAVA_OPTS).");
         }
     }

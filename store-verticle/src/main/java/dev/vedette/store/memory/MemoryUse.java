@@ -5,6 +5,7 @@ import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientBytes;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.machine.MemoryBounds;
 import dev.vedette.store.stats.ServerStats;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ public final class MemoryUse {
     private final ReplicationState replication;
     private final ServerStats stats;
     private final ServerConfig config;
+    MemoryBounds bounds = MemoryBounds.ofProcess();
 
     MemoryUse(
             Keyspace keyspace,
@@ -105,6 +107,46 @@ public final class MemoryUse {
      */
     public long retainedBytes() {
         return replication.backlog.retainedBytes();
+    }
+
+    /**
+     * Returns the value of used_memory at which keys are evicted or writes are rejected: maxmemory, or less if the heap
+     * or the machine fills up first. That part is an estimate, which becomes exact as usage approaches it.
+     */
+    public long limitBytes() {
+        long used = usedBytes();
+        long ofProcess = used + Math.max(0, leftBytes());
+        long configured = config.getLong("maxmemory");
+        return configured == 0 ? ofProcess : Math.min(configured, ofProcess);
+    }
+
+    /** Returns how many more bytes fit into the heap and the machine, or a negative number if a limit is exceeded. */
+    long leftBytes() {
+        return bounds.leftBytes(onHeapBytes(), offHeapBytes());
+    }
+
+    /** Returns the heap bytes used by data, snapshots and clients. */
+    long onHeapBytes() {
+        return heapDataBytes() + keyspace.copyOnWriteBytes() + clients.total();
+    }
+
+    /** Returns the heap bytes used by data. */
+    long heapDataBytes() {
+        return keyspace.dataBytes() - keyspace.cellBytes();
+    }
+
+    /**
+     * Returns the off-heap usage. Free cells are estimated at a fixed 1/8, because new values reuse them and
+     * defragmentation releases any excess.
+     */
+    long offHeapBytes() {
+        long cells = keyspace.cellBytes();
+        return cells + cells / 8 + replicationBytes();
+    }
+
+    /** Returns the limits of the heap and of the whole process. */
+    public MemoryBounds bounds() {
+        return bounds;
     }
 
     /** Returns the used Java heap, including garbage. */

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.info.InfoFields;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.machine.MemoryBounds;
 import dev.vedette.wire.resp.Reply;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** What is refused when the process has hardly any memory left, without any maxmemory. */
@@ -51,6 +53,35 @@ class MemoryHeadroomTest {
         assertEquals(new Reply.Simple("PONG"), client.command("PING"));
         client.command("FLUSHALL");
         assertEquals(OK, client.command("SET", "a", "1"));
+    }
+
+    private double info(String field) {
+        String text = String.valueOf(
+                Objects.requireNonNull(client.command("INFO", "memory")).text());
+        return Double.parseDouble(InfoFields.parse(text).text(field));
+    }
+
+    @Test
+    void reportsTheLimitAtWhichWritesAreRefused() {
+        server.store.memory.headroom.setBounds(new MemoryBounds(64 << 20, 512 << 20));
+        assertEquals(64 << 20, info("jvm_heap_max"));
+        assertEquals(512 << 20, info("process_memory_limit"));
+        double announced = info("maxmemory_effective");
+        client.command("CONFIG", "SET", "maxmemory", "10mb");
+        assertEquals(10 << 20, info("maxmemory_effective"));
+        client.command("CONFIG", "SET", "maxmemory", "10gb");
+
+        setsUntilRefused(500_000, 128);
+        assertEquals(announced, info("used_memory"), announced / 20);
+        assertEquals(info("used_memory"), info("maxmemory_effective"), announced / 100);
+    }
+
+    @Test
+    void countsGcPauses() {
+        double before = info("jvm_gc_pauses");
+        System.gc();
+        assertTrue(info("jvm_gc_pauses") > before);
+        assertTrue(info("jvm_gc_pause_seconds") > 0);
     }
 
     @Test

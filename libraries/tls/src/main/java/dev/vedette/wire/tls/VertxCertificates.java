@@ -80,7 +80,17 @@ public final class VertxCertificates implements Reloadable {
     }
 
     public TrustOptions trustOptions() {
-        PeerVerifier verifier = new PeerVerifier(() -> files.current().trust, SecurityLevel.UNRESTRICTED);
+        return trustOptions(new PeerVerifier(() -> files.current().trust, SecurityLevel.UNRESTRICTED));
+    }
+
+    /** Returns the options for a client that trusts the CAs in the file. The file is read once. */
+    public static TrustOptions trustOptions(Path caFile) throws TlsException {
+        LenientCertificates.register();
+        TrustStore trust = TrustStore.read(caFile, null);
+        return trustOptions(new PeerVerifier(() -> trust, SecurityLevel.UNRESTRICTED));
+    }
+
+    private static TrustOptions trustOptions(PeerVerifier verifier) {
         return TrustOptions.wrap(new SimpleTrustManagerFactory() {
             @Override
             protected void engineInit(KeyStore store) {}

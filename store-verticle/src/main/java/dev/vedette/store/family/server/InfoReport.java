@@ -20,6 +20,7 @@ import dev.vedette.store.family.scripting.Scripting;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.machine.GcPauses;
 import dev.vedette.store.memory.MemoryUse;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.session.Session;
@@ -288,6 +289,14 @@ final class InfoReport {
         // The GC frees deleted values, so no lazy free is ever pending.
         zeros("active_defrag_running", "lazyfree_pending_objects");
         field("lazyfreed_objects", stats.lazyFreedObjects);
+        field("maxmemory_effective", memory.limitBytes());
+        long processLimit = memory.bounds().machineBytes();
+        field("process_memory_limit", processLimit == Long.MAX_VALUE ? 0 : processLimit);
+        field("jvm_heap_used", MemoryUse.heapUsedBytes());
+        field("jvm_heap_committed", MemoryUse.heapCommittedBytes());
+        field("jvm_heap_max", memory.bounds().heapBytes());
+        field("jvm_gc_pauses", GcPauses.count());
+        field("jvm_gc_pause_seconds", ReadableNumbers.fixed(GcPauses.totalMillis() / 1000.0, 3));
     }
 
     private void scripts() {

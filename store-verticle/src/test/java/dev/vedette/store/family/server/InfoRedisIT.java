@@ -25,6 +25,13 @@ class InfoRedisIT {
             "java_version",
             "warm_up",
             "mem_replication_retained",
+            "maxmemory_effective",
+            "process_memory_limit",
+            "jvm_heap_used",
+            "jvm_heap_committed",
+            "jvm_heap_max",
+            "jvm_gc_pauses",
+            "jvm_gc_pause_seconds",
             "slowlog_length",
             "slowlog_last_id",
             "slowlog_last_usec");

@@ -1,0 +1,55 @@
+package dev.vedette.launcher.cli;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The address of a server or sentinel.
+ *
+ * @param host a host name, an IP address, or the path of a Unix socket
+ * @param port 0 for a Unix socket
+ */
+record Endpoint(String host, int port) {
+
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[(.+)]|([^:]+))(?::(\\d{1,5}))?");
+
+    /**
+     * Parses HOST, HOST:PORT or [IPv6]:PORT.
+     *
+     * @throws IllegalArgumentException if the text is not such an address
+     */
+    static Endpoint parse(String text, int defaultPort) {
+        Matcher parts = HOST_AND_PORT.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("invalid address '" + text + "': use HOST:PORT or [IPv6]:PORT");
+        }
+        return tcp(
+                parts.group(1) == null ? parts.group(2) : parts.group(1),
+                parts.group(3) == null ? defaultPort : Integer.parseInt(parts.group(3)));
+    }
+
+    static Endpoint tcp(String host, int port) {
+        if (port < 1 || port > 65535) {
+            throw new IllegalArgumentException("the port must be between 1 and 65535, not " + port);
+        }
+        return new Endpoint(host, port);
+    }
+
+    /** Returns the connection string for vertx-redis-client. */
+    String uri(boolean tls) {
+        if (port == 0) {
+            return "unix://"
+                    + URLEncoder.encode(host, StandardCharsets.UTF_8)
+                            .replace("%2F", "/")
+                            .replace("+", "%20");
+        }
+        return (tls ? "rediss://" : "redis://") + this;
+    }
+
+    @Override
+    public String toString() {
+        return port == 0 ? host : (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+}
