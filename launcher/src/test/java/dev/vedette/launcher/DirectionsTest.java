@@ -131,6 +131,10 @@ class DirectionsTest {
             .definedBy("dev.vedette.sentinel.serve..")
             .layer("act")
             .definedBy("dev.vedette.sentinel.act..")
+            .layer("quorum")
+            .definedBy("dev.vedette.sentinel.quorum..")
+            .layer("control")
+            .definedBy("dev.vedette.sentinel.control..")
             .layer("observe")
             .definedBy("dev.vedette.sentinel.observe..")
             .layer("config")
@@ -143,8 +147,10 @@ class DirectionsTest {
             .mayOnlyBeAccessedByLayers("verticle", "act")
             .whereLayer("act")
             .mayOnlyBeAccessedByLayers("verticle")
+            .whereLayer("quorum")
+            .mayOnlyBeAccessedByLayers("verticle", "serve")
             .whereLayer("observe")
-            .mayOnlyBeAccessedByLayers("verticle", "act")
+            .mayOnlyBeAccessedByLayers("verticle", "act", "quorum", "control")
             .whereLayer("config")
             .mayOnlyBeAccessedByLayers("verticle", "serve");
 

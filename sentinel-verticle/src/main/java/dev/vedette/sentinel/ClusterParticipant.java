@@ -5,6 +5,7 @@ import dev.vedette.bus.cluster.NodeName;
 import dev.vedette.sentinel.act.Cluster;
 import dev.vedette.sentinel.act.Reports;
 import dev.vedette.sentinel.decide.Effect;
+import dev.vedette.sentinel.quorum.QuorumGroups;
 import dev.vedette.sentinel.serve.SentinelServer;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.BallotCast;
@@ -30,17 +31,25 @@ final class ClusterParticipant implements Reports.Listener {
     private final RuntimeState runtime;
     private final Decider decider;
     private final SentinelServer server;
+    private final QuorumGroups quorum;
     private final Logger log;
     private @Nullable Cluster cluster;
     private String answeringAs = "";
     private long statusTimer = -1;
     private boolean closed;
 
-    ClusterParticipant(Vertx vertx, RuntimeState runtime, Decider decider, SentinelServer server, Logger log) {
+    ClusterParticipant(
+            Vertx vertx,
+            RuntimeState runtime,
+            Decider decider,
+            SentinelServer server,
+            QuorumGroups quorum,
+            Logger log) {
         this.vertx = vertx;
         this.runtime = runtime;
         this.decider = decider;
         this.server = server;
+        this.quorum = quorum;
         this.log = log;
     }
 
@@ -50,6 +59,7 @@ final class ClusterParticipant implements Reports.Listener {
                 return joined.close();
             }
             cluster = joined;
+            joined.shareBus(quorum::useBus);
             log.log(Level.DEBUG, "Exchanging votes and announcements through the Hazelcast cluster");
             joined.answerStatus(() -> status(joined));
             joined.publish(status(joined));

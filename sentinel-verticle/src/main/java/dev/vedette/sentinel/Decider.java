@@ -22,6 +22,7 @@ final class Decider {
     private final RuntimeState runtime;
     private final Logger log;
     private final Map<Long, Consumer<Effect>> requests = new HashMap<>();
+    private Runnable stepListener = () -> {};
     private long lastRequestId;
     private @Nullable EffectQueue effectQueue;
 
@@ -33,6 +34,11 @@ final class Decider {
     /** Starts accepting events. Events submitted earlier were dropped. */
     void begin(EffectQueue queue) {
         effectQueue = queue;
+    }
+
+    /** Sets the listener that runs after each step. It must not submit an event before it returns. */
+    void afterStep(Runnable listener) {
+        stepListener = listener;
     }
 
     /** Stops accepting events. */
@@ -58,6 +64,7 @@ final class Decider {
             return;
         }
         runtime.use(decision.state());
+        stepListener.run();
         present.perform(decision);
     }
 

@@ -12,6 +12,7 @@ import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.observe.HelloText;
 import dev.vedette.sentinel.observe.Links;
+import dev.vedette.sentinel.quorum.QuorumGroups;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.function.IntConsumer;
@@ -31,6 +32,7 @@ final class EffectRunner {
     private final Scripts scripts;
     private final Reports reports;
     private final ClusterParticipant participant;
+    private final QuorumGroups quorum;
     private final IntConsumer end;
     private long tickTimer = -1;
 
@@ -42,6 +44,7 @@ final class EffectRunner {
             Scripts scripts,
             Reports reports,
             ClusterParticipant participant,
+            QuorumGroups quorum,
             IntConsumer end) {
         this.vertx = vertx;
         this.runtime = runtime;
@@ -51,6 +54,7 @@ final class EffectRunner {
         this.scripts = scripts;
         this.reports = reports;
         this.participant = participant;
+        this.quorum = quorum;
         this.end = end;
     }
 
@@ -98,6 +102,7 @@ final class EffectRunner {
                         order.replica().port(),
                         order.timeoutMs(),
                         reason -> decider.submit(at -> new Event.HandOverRefused(at, order.link(), reason)));
+            case Effect.Promote order -> quorum.promote(order);
             case Effect.ScriptKill kill -> nodeCommands.killScript(kill.link());
         }
     }

@@ -8,6 +8,8 @@ import dev.vedette.sentinel.act.Scripts;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
+import dev.vedette.sentinel.quorum.Environment;
+import dev.vedette.sentinel.quorum.QuorumGroups;
 import dev.vedette.sentinel.serve.SentinelServer;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Context;
@@ -28,6 +30,7 @@ final class RunningSentinel {
     private final Decider decider;
     private final HostResolver hosts;
     private final Links links;
+    private final QuorumGroups quorum;
     private final Scripts scripts;
     private final SentinelServer server;
     private final StateFile file;
@@ -47,13 +50,27 @@ final class RunningSentinel {
         }
         decider = new Decider(known, log);
         hosts = new HostResolver(vertx, () -> known.settings().resolveHostnames(), log);
-        links = new Links(
-                vertx,
+        Encryption outgoing = options.config().isOn("tls-replication") ? encryption : null;
+        LinkCredentials credentials = new LinkCredentials(known);
+        links = new Links(vertx, options.config().bindSourceAddress(), outgoing, credentials, hosts, decider::submit);
+        quorum = new QuorumGroups(new Environment(
+                vertx.getOrCreateContext(),
+                // The port separates sentinels that share a directory.
+                options.config()
+                        .directory()
+                        .resolve("quorum-" + options.config().anyPort()),
                 options.config().bindSourceAddress(),
-                options.config().isOn("tls-replication") ? encryption : null,
-                new LinkCredentials(known),
+                outgoing,
+                credentials,
                 hosts,
-                decider::submit);
+                links,
+                known::state,
+                known::rules,
+                known::nowMs,
+                decider::submit,
+                log));
+        links.onInfo(quorum::infoReceived);
+        decider.afterStep(quorum::stateChanged);
         scripts = new Scripts(
                 vertx,
                 options.config().directory(),
@@ -63,7 +80,7 @@ final class RunningSentinel {
                 reports::script);
         SentinelServer clients = new SentinelServer(
                 vertx,
-                new ServerView(known, decider, links, hosts, scripts, options.exit()),
+                new ServerView(known, decider, links, hosts, scripts, quorum, options.exit()),
                 options.executable(),
                 options.configFile().toString(),
                 options.version(),
@@ -71,10 +88,10 @@ final class RunningSentinel {
                 log);
         server = clients;
         file = new StateFile(vertx, options.configFile(), known, clients.acl()::describeForRewrite, decider, log);
-        participant = new ClusterParticipant(vertx, known, decider, clients, log);
+        participant = new ClusterParticipant(vertx, known, decider, clients, quorum, log);
         reports.to((level, type, text) -> clients.publish(type, text));
         reports.to(participant);
-        effects = new EffectRunner(vertx, known, decider, links, scripts, reports, participant, options.exit());
+        effects = new EffectRunner(vertx, known, decider, links, scripts, reports, participant, quorum, options.exit());
         effectQueue = new EffectQueue(file::save, effects::run);
     }
 
@@ -88,7 +105,8 @@ final class RunningSentinel {
                     runtime.use(persisted.restore());
                     return server.open();
                 })
-                .compose(open -> {
+                .compose(open -> quorum.load())
+                .compose(loaded -> {
                     options.listening().run();
                     decider.begin(effectQueue);
                     return rememberId();
@@ -96,6 +114,7 @@ final class RunningSentinel {
                 .map(done -> {
                     log.log(Level.WARNING, "Sentinel ID is " + runtime.state().myId());
                     decider.submit(Event.Started::new);
+                    quorum.start();
                     server.serve();
                     return (Void) null;
                 })
@@ -125,6 +144,6 @@ final class RunningSentinel {
         links.close();
         hosts.close();
         file.close();
-        return Future.join(server.close(), participant.close()).mapEmpty();
+        return Future.join(server.close(), participant.close(), quorum.close()).mapEmpty();
     }
 }

@@ -12,6 +12,7 @@ import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
+import dev.vedette.sentinel.quorum.QuorumGroups;
 import dev.vedette.sentinel.serve.SentinelAccess;
 import dev.vedette.syntax.BytePath;
 import io.vertx.core.Future;
@@ -24,7 +25,13 @@ import java.util.function.IntConsumer;
 
 /** Gives the RESP server access to the running sentinel. */
 record ServerView(
-        RuntimeState runtime, Decider decider, Links links, HostResolver hosts, Scripts runningScripts, IntConsumer end)
+        RuntimeState runtime,
+        Decider decider,
+        Links links,
+        HostResolver hosts,
+        Scripts runningScripts,
+        QuorumGroups quorum,
+        IntConsumer end)
         implements SentinelAccess {
 
     @Override

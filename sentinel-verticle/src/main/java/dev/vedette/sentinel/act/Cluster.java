@@ -170,6 +170,11 @@ public final class Cluster {
         busContext.runOnContext(v -> bus.publish(address, record));
     }
 
+    /** Passes the bus and the context for its calls to another user. */
+    public void shareBus(BiConsumer<ClusterBus, Context> user) {
+        user.accept(bus, busContext);
+    }
+
     /** Returns the host of the local Hazelcast member. */
     public String host() {
         return hazelcast.getCluster().getLocalMember().getAddress().getHost();

@@ -82,13 +82,14 @@ final class Commands {
             if (before != null) {
                 disconnect(t, before);
                 Master master = Master.created(
-                        name,
-                        before.settings(),
-                        DataNode.created(before.node().address(), Info.Role.MASTER, t.now()),
-                        before.configEpoch(),
-                        new Vote(null, before.vote().epoch()));
-                t.put(master);
+                                name,
+                                before.settings(),
+                                DataNode.created(before.node().address(), Info.Role.MASTER, t.now()),
+                                before.configEpoch(),
+                                new Vote(null, before.vote().epoch()))
+                        .withQuorum(before.quorum());
                 t.warn("+reset-master", master);
+                t.put(QuorumFailover.addListed(t, master));
                 t.save();
                 count++;
             }
@@ -99,10 +100,16 @@ final class Commands {
 
     static void failover(StepContext t, Event.FailoverRequested event) {
         Master master = t.master(event.name());
+        QuorumView view = master == null ? null : master.quorum();
         if (master == null) {
             t.reply(event.requestId(), NO_SUCH_MASTER);
         } else if (master.failover().inProgress()) {
             t.reply(event.requestId(), new Outcome.Failed("INPROG Failover already in progress"));
+        } else if (view != null && !view.majority()) {
+            t.reply(
+                    event.requestId(),
+                    new Outcome.Failed("NOQUORUM In quorum mode, a failover needs a voter that is in contact with a"
+                            + " majority of the voters. See SENTINEL QUORUM STATUS"));
         } else if (t.state.unsaved() != null) {
             t.reply(
                     event.requestId(),
@@ -116,7 +123,8 @@ final class Commands {
             t.reply(event.requestId(), new Outcome.Failed("NOGOODSLAVE No suitable replica to promote"));
         } else {
             t.log("Executing user requested FAILOVER of '" + master.name() + "'");
-            Master started = Election.start(t, master, true);
+            Master started =
+                    view == null ? Election.start(t, master, true) : QuorumFailover.start(t, master, view, true);
             t.put(started.with(started.failover().coordinated(event.coordinated())));
             t.reply(event.requestId(), OK);
         }

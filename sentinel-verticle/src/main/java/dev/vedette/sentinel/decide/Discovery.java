@@ -78,10 +78,12 @@ final class Discovery {
             return master;
         }
         master = Reconciliation.seen(master, replica);
-        if (replica.reconf() == Reconf.PROMOTED
+        if (master.quorum() == null
+                && replica.reconf() == Reconf.PROMOTED
                 && info.role() == Role.MASTER
                 && master.failover().state() == Failover.State.WAIT_PROMOTION) {
-            return FailoverSteps.promotionSeen(t, master, replica);
+            return FailoverSteps.promotionSeen(
+                    t, master, replica, master.failover().epoch());
         }
         if (info.role() == Role.REPLICA) {
             master = reconfigured(t, master, replica);

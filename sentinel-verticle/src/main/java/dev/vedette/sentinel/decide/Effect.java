@@ -135,6 +135,13 @@ public sealed interface Effect {
      */
     record HandOver(LinkId.ToNode link, Address replica, long timeoutMs) implements Effect {}
 
+    /**
+     * Proposes the replica's promotion to the master's Raft group. The outcome arrives as {@link Event.QuorumChanged}.
+     *
+     * @param epoch the epoch that the promotion starts; the proposal is dropped if the map has reached it
+     */
+    record Promote(String master, Address replica, long epoch) implements Effect {}
+
     /** Sends SCRIPT KILL. */
     record ScriptKill(LinkId.ToNode link) implements Effect {}
 }

@@ -39,7 +39,7 @@ final class Election {
 
     /**
      * Votes for the candidate. Does not vote if this sentinel has a vote or a configuration for this master in the same
-     * or a later epoch, or cannot persist the vote. {@link Master#vote()} of the result is the vote in effect.
+     * or a later epoch, cannot persist the vote, or is in quorum mode. {@link Master#vote()} of the result is the vote in effect.
      *
      * <p>Redis also refuses epochs below its current epoch. All masters share that epoch, so concurrent failovers would
      * block each other. Safety only requires that each master's own epochs increase.
@@ -49,7 +49,10 @@ final class Election {
         if (epoch > t.state.currentEpoch()) {
             newEpoch(t, master, epoch);
         }
-        if (master.vote().epoch() >= epoch || master.configEpoch() >= epoch || t.state.unsaved() != null) {
+        if (master.vote().epoch() >= epoch
+                || master.configEpoch() >= epoch
+                || t.state.unsaved() != null
+                || master.quorum() != null) {
             return master;
         }
         master = master.with(new Vote(candidate, epoch));

@@ -133,6 +133,23 @@ public sealed interface Event {
     /** A failover leader announced the new master on the bus ({@code MasterSwitched}). */
     record SwitchAnnounced(Moment at, String master, long epoch, String sentinel, Address address) implements Event {}
 
+    // ------------------------------------------------------------------ quorum mode
+
+    /**
+     * The map or the state of the master's Raft group changed.
+     *
+     * @param view null when quorum mode ends
+     */
+    record QuorumChanged(Moment at, String master, @Nullable QuorumView view) implements Event {}
+
+    /**
+     * Another sentinel reported its SDOWN state in quorum mode.
+     *
+     * @param sentinel its run ID
+     * @param address the master's address in its configuration
+     */
+    record OpinionReceived(Moment at, String master, String sentinel, Address address, boolean down) implements Event {}
+
     // ------------------------------------------------------------------ commands, each producing an Effect.Reply
 
     /** A SENTINEL MONITOR command with validated arguments. */

@@ -49,7 +49,7 @@ final class FailoverSteps {
     private static Master waitStart(StepContext t, Master master) {
         Failover failover = master.failover();
         boolean late = t.at.since(failover.startedMs()) > Election.electionMs(t, master);
-        Election.Tally tally = Election.tally(t, master);
+        Election.Tally tally = master.quorum() == null ? Election.tally(t, master) : Election.Tally.WON;
         boolean forcedWithoutMajority = failover.forced()
                 && !failover.coordinated()
                 && (tally == Election.Tally.LOST || t.at.since(failover.startedMs()) > FORCED_GRACE_MS);
@@ -78,7 +78,8 @@ final class FailoverSteps {
             return masterIsBack(t, master);
         }
         Failover failover = master.failover();
-        boolean mayWait = t.at.since(failover.stateSinceMs()) <= t.rules.pingPeriodMs();
+        long waitMs = master.quorum() == null ? t.rules.pingPeriodMs() : QuorumFailover.RETRY_MS;
+        boolean mayWait = t.at.since(failover.stateSinceMs()) <= waitMs;
         String reasons = FailoverViability.reasonsAgainstAll(t, master);
         if (mayWait && !Selection.complete(t, master, failover.stateSinceMs()) && reasons == null) {
             return master;
@@ -155,14 +156,18 @@ final class FailoverSteps {
                 || master.failover().state() != State.WAIT_PROMOTION) {
             return;
         }
+        String fallback = master.quorum() == null ? "SLAVEOF NO ONE" : "a promotion without it";
         t.log("The master refused FAILOVER"
-                + (master.failover().coordinated() ? ": " : ", falling back to SLAVEOF NO ONE: ") + event.reason());
+                + (master.failover().coordinated() ? ": " : ", falling back to " + fallback + ": ") + event.reason());
         t.put(master.with(
                 master.failover().handingOver(Failover.HandOver.REFUSED).to(State.SEND_SLAVEOF_NOONE, t.now())));
     }
 
     private static Master order(StepContext t, Master master, Replica chosen) {
-        t.act(new Effect.SlaveOf(master.linkTo(chosen.address()), null));
+        if (master.quorum() != null) {
+            return QuorumFailover.propose(t, master, chosen);
+        }
+        t.slaveOf(master, chosen.address(), null);
         return master.with(chosen.with(Probing.askInfo(t, master, chosen.node())))
                 .with(master.failover().ordered(t.now()));
     }
@@ -181,6 +186,12 @@ final class FailoverSteps {
         if (failover.handOver() == Failover.HandOver.ASKED) {
             return master;
         }
+        QuorumView view = master.quorum();
+        if (view != null) {
+            return masterIsBack(master)
+                    ? masterIsBack(t, master)
+                    : QuorumFailover.awaitPromotion(t, master, view, chosen);
+        }
         boolean stillReplica =
                 chosen.node().infoMs() > failover.orderedMs() && t.at.since(failover.orderedMs()) >= REPEAT_ORDER_MS;
         if (stillReplica && chosen.node().link().connected() && !mandateOver(t, master) && t.state.unsaved() == null) {
@@ -198,11 +209,10 @@ final class FailoverSteps {
     }
 
     /**
-     * Handles the selected replica's first report of role:master. Commits the new configuration under the failover's
-     * epoch and announces it.
+     * Handles the selected replica's first report of role:master or, in quorum mode, the map that promotes it. Commits
+     * the new configuration under the given epoch and announces it.
      */
-    static Master promotionSeen(StepContext t, Master before, Replica chosen) {
-        long epoch = before.failover().epoch();
+    static Master promotionSeen(StepContext t, Master before, Replica chosen, long epoch) {
         Master master = FailoverViability.noteReason(t, before).configured(epoch);
         t.save();
         t.warn("+promoted-slave", master, chosen);
@@ -230,8 +240,8 @@ final class FailoverSteps {
      */
     private static Master persistSwappedRoles(StepContext t, Master before, Replica chosen) {
         Master master = before;
-        t.act(new Effect.SlaveOf(master.linkTo(master.node().address()), chosen.address()));
-        t.act(new Effect.SlaveOf(master.linkTo(chosen.address()), null));
+        t.slaveOf(master, master.node().address(), chosen.address());
+        t.slaveOf(master, chosen.address(), null);
         master = master.with(Probing.askInfo(t, master, master.node()));
         return master;
     }
@@ -254,9 +264,9 @@ final class FailoverSteps {
                 inProgress++;
             }
         }
-        for (int i = 0;
-                i < master.replicas().size() && inProgress < master.settings().parallelSyncs();
-                i++) {
+        // In quorum mode all listed replicas switch at once, because writes wait for them.
+        int parallel = master.quorum() == null ? master.settings().parallelSyncs() : Integer.MAX_VALUE;
+        for (int i = 0; i < master.replicas().size() && inProgress < parallel; i++) {
             Replica replica = master.replicas().at(i);
             if (replica.reconf() == Reconf.NONE && replica.node().link().connected()) {
                 master = follow(t, master, replica, promoted, "+slave-reconf-sent");
@@ -267,7 +277,7 @@ final class FailoverSteps {
     }
 
     private static Master follow(StepContext t, Master master, Replica replica, Replica promoted, String type) {
-        t.act(new Effect.SlaveOf(master.linkTo(replica.address()), promoted.address()));
+        t.slaveOf(master, replica.address(), promoted.address());
         t.note(type, master, replica);
         return master.with(
                 replica.with(Probing.askInfo(t, master, replica.node())).with(Reconf.SENT, t.now()));
@@ -277,6 +287,9 @@ final class FailoverSteps {
         Master master = before;
         if (promoted.node().health().down()) {
             // Redis would wait here. Finish instead, because the new master can only be failed over after the switch.
+            return end(t, master);
+        }
+        if (master.quorum() != null && t.at.since(master.failover().stateSinceMs()) > QuorumFailover.RECONF_MS) {
             return end(t, master);
         }
         boolean timeout =
@@ -318,7 +331,8 @@ final class FailoverSteps {
         if (chosen != null) {
             master = master.with(chosen.with(Reconf.NONE, t.now()));
         }
-        return master.with(master.failover().aborted(t.now() + delayMs, lost, t.now()));
+        long waitMs = master.quorum() == null ? delayMs : QuorumFailover.RETRY_MS;
+        return master.with(master.failover().aborted(t.now() + waitMs, lost, t.now()));
     }
 
     /**

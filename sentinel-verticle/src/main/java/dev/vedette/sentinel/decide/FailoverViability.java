@@ -38,6 +38,10 @@ final class FailoverViability {
         if (node.health().down()) {
             return "is down";
         }
+        QuorumView view = master.quorum();
+        if (view != null && !view.promotable().contains(replica.address())) {
+            return "is not in the in-sync set";
+        }
         if (node.persistence().loading()) {
             return "is loading its data";
         }

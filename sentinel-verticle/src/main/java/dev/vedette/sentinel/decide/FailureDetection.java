@@ -57,10 +57,15 @@ final class FailureDetection {
                 && t.at.since(master.rebootSinceMs()) > master.settings().rebootDownAfterMs();
         boolean withoutData =
                 LostData.isCertain(master) || (node.health().down() && LostData.isAwaitingReplicas(t, master));
-        Health health = updatedHealth(t, node.health(), silent || turnedReplica || rebooting || withoutData);
+        String fault = QuorumFailover.fault(master);
+        Health health =
+                updatedHealth(t, node.health(), silent || turnedReplica || rebooting || withoutData || fault != null);
         if (!StepContext.unchanged(health, node.health())) {
             t.warn(health.down() ? "+sdown" : "-sdown", master);
             explain(t, health, node, t.name(master));
+            if (fault != null) {
+                t.log("The " + t.name(master) + " " + fault);
+            }
             node = node.with(health);
             master = master.with(health.down() ? node : node.scriptKilled(false));
             if (health.down()) {
@@ -154,7 +159,7 @@ final class FailureDetection {
      */
     static Master ask(StepContext t, Master before, boolean all) {
         Master master = before;
-        boolean seekingVotes = seekingVotes(master.failover());
+        boolean seekingVotes = master.quorum() == null && seekingVotes(master.failover());
         boolean asking = master.node().health().down() || seekingVotes;
         for (int i = 0; i < master.sentinels().size(); i++) {
             KnownSentinel sentinel = master.sentinels().at(i);
@@ -228,7 +233,7 @@ final class FailureDetection {
         if (master != null && candidate != null) {
             master = Election.vote(t, master, event.epoch(), candidate);
             t.put(master);
-            if (t.state.unsaved() == null) {
+            if (t.state.unsaved() == null && master.quorum() == null) {
                 leader = master.vote().leader();
                 leaderEpoch = master.vote().epoch();
             }

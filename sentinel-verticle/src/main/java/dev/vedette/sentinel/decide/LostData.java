@@ -40,7 +40,7 @@ final class LostData {
     static Master restarted(StepContext t, Master master) {
         MasterRestart earlier = master.restart();
         DatasetSummary before = earlier == null ? master.node().contents() : earlier.before();
-        if (before.replid().isEmpty() || !master.settings().failoverEmptied()) {
+        if (before.replid().isEmpty() || !master.settings().failoverEmptied() || master.quorum() != null) {
             return master;
         }
         return master.withRestart(new MasterRestart(before, Stage.LOADING, t.now()));

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param deposed the previous master until it reports role:slave, otherwise null
  * @param restart the last restart while its data-loss check is running, otherwise null
  * @param previousFailover the last failover caused by an error reply to PING, or null
+ * @param quorum the state of quorum mode, or null if the mode is off
  */
 public record Master(
         String name,
@@ -33,7 +34,8 @@ public record Master(
         Failover failover,
         @Nullable Address deposed,
         @Nullable MasterRestart restart,
-        @Nullable PreviousFailover previousFailover) {
+        @Nullable PreviousFailover previousFailover,
+        @Nullable QuorumView quorum) {
 
     static Master created(String name, Settings settings, Address address, long nowMs) {
         return created(name, settings, DataNode.created(address, Info.Role.MASTER, nowMs), 0, new Vote(null, 0));
@@ -52,6 +54,7 @@ public record Master(
                 Roster.by(Replica::address),
                 Roster.by(KnownSentinel::runId),
                 Failover.NONE,
+                null,
                 null,
                 null,
                 null);
@@ -160,6 +163,14 @@ public record Master(
         return with(d -> d.previousFailover = replacement);
     }
 
+    Master withQuorum(@Nullable QuorumView view) {
+        return with(d -> d.quorum = view);
+    }
+
+    Master without(Replica replica) {
+        return with(d -> d.replicas = replicas.without(replica.address()));
+    }
+
     private Master with(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);
@@ -188,6 +199,9 @@ public record Master(
         @Nullable
         PreviousFailover previousFailover;
 
+        @Nullable
+        QuorumView quorum;
+
         Draft(Master from) {
             name = from.name;
             settings = from.settings;
@@ -202,6 +216,7 @@ public record Master(
             deposed = from.deposed;
             restart = from.restart;
             previousFailover = from.previousFailover;
+            quorum = from.quorum;
         }
 
         Master done() {
@@ -218,7 +233,8 @@ public record Master(
                     failover,
                     deposed,
                     restart,
-                    previousFailover);
+                    previousFailover,
+                    quorum);
         }
     }
 }

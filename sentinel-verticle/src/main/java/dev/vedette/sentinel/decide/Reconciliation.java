@@ -49,10 +49,28 @@ final class Reconciliation {
                 || replica.reconf() != Replica.Reconf.NONE) {
             return master;
         }
+        QuorumView view = master.quorum();
+        if (view != null) {
+            return view.leading() && view.needsReplicaOf(replica.address()) ? unlisted(t, master, replica) : master;
+        }
         return switch (replica.node().role()) {
             case MASTER -> claimsToBeMaster(t, master, replica);
             case REPLICA -> follows(t, master, replica);
         };
+    }
+
+    /** Repoints a node that does not obey the map. The Raft leader need not wait for a newer configuration. */
+    private static Master unlisted(StepContext t, Master master, Replica replica) {
+        if (master.failover().inProgress()) {
+            return master;
+        }
+        if (replica.node().role() == Role.MASTER) {
+            return order(t, master, replica, "+convert-to-slave");
+        }
+        Address followed = replica.reported().master();
+        return followed == null || followed.equals(master.node().address())
+                ? master
+                : order(t, master, replica, "+fix-slave-config");
     }
 
     private static Master claimsToBeMaster(StepContext t, Master master, Replica replica) {

@@ -31,6 +31,15 @@ final class Selection {
                 && FailoverViability.reasonAgainst(t, master, replica) == null;
     }
 
+    static boolean anyEligible(StepContext t, Master master) {
+        for (Replica replica : master.replicas()) {
+            if (eligible(t, master, replica)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns true if there are eligible replicas and all of them have replied to INFO since {@code sinceMs}. */
     static boolean complete(StepContext t, Master master, long sinceMs) {
         boolean any = false;
@@ -52,7 +61,8 @@ final class Selection {
      */
     static @Nullable Replica handedOverTo(StepContext t, Master master) {
         DataNode node = master.node();
-        if (node.role() != Info.Role.REPLICA
+        if (master.quorum() != null
+                || node.role() != Info.Role.REPLICA
                 || node.health().down()
                 || !node.link().connected()
                 || t.at.since(node.roleSinceMs()) < HAND_OVER_SETTLED_MS) {

@@ -62,6 +62,14 @@ public final class Sentinel {
                 Hellos.switchAnnounced(t, e);
                 reevaluate(t, e.master());
             }
+            case Event.QuorumChanged e -> {
+                QuorumFailover.viewChanged(t, e);
+                reevaluate(t, e.master());
+            }
+            case Event.OpinionReceived e -> {
+                QuorumFailover.opinion(t, e);
+                reevaluate(t, e.master());
+            }
             case Event.Monitor e -> Commands.monitor(t, e);
             case Event.Remove e -> Commands.remove(t, e);
             case Event.SetOptions e -> {
@@ -107,7 +115,8 @@ public final class Sentinel {
 
     private static Master act(StepContext t, Master before) {
         Master master = FailureDetection.master(t, before);
-        master = Election.startIfNeeded(t, master);
+        QuorumView view = master.quorum();
+        master = view == null ? Election.startIfNeeded(t, master) : QuorumFailover.startIfNeeded(t, master, view);
         return FailoverSteps.advance(t, master);
     }
 

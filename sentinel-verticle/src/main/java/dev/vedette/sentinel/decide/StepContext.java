@@ -47,6 +47,14 @@ final class StepContext {
         effects.add(effect);
     }
 
+    /** Points a node to {@code target}, or promotes it if that is null. Skips a node whose role comes from the map. */
+    void slaveOf(Master master, Address node, @Nullable Address target) {
+        QuorumView view = master.quorum();
+        if (view == null || view.needsReplicaOf(node)) {
+            effects.add(new Effect.SlaveOf(master.linkTo(node), target));
+        }
+    }
+
     /** Marks the persistent state as changed, so that the step starts with {@link Effect.Persist}. */
     void save() {
         unsaved = true;

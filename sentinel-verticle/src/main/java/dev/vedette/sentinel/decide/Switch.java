@@ -46,6 +46,7 @@ final class Switch {
                         new Vote(null, before.vote().epoch()))
                 .with(sentinels)
                 .withPreviousFailover(before.previousFailover())
+                .withQuorum(before.quorum())
                 .deposing(old.equals(address) ? null : old);
         for (Replica replica : before.replicas()) {
             if (!replica.address().equals(address)) {
@@ -85,7 +86,8 @@ final class Switch {
     static Master resolveEpochConflict(StepContext t, Master master, Hello hello, String from) {
         Address mine = master.currentAddress();
         Address other = hello.masterAddress();
-        if (hello.configEpoch() != master.configEpoch()
+        if (master.quorum() != null
+                || hello.configEpoch() != master.configEpoch()
                 || hello.configEpoch() == 0
                 || other.equals(mine)
                 || other.sameName(mine)) { // Same host name with a new IP: not a master switch.
@@ -113,9 +115,9 @@ final class Switch {
         return switched;
     }
 
-    /** Adopts another sentinel's configuration if its epoch is higher than the current configuration's. */
+    /** Adopts another sentinel's configuration if its epoch is higher, except in quorum mode. */
     static Master adopt(StepContext t, Master before, Address address, long configEpoch, String from) {
-        if (configEpoch <= before.configEpoch()) {
+        if (configEpoch <= before.configEpoch() || before.quorum() != null) {
             return before;
         }
         Master master = before.configured(configEpoch);

@@ -19,6 +19,7 @@
  *   <tr><td>{@code LostData}</td><td>detecting a master that restarted without its data</td></tr>
  *   <tr><td>{@code FailureDetection}</td><td>SDOWN, ODOWN and is-master-down-by-addr</td></tr>
  *   <tr><td>{@code Election}</td><td>leader election</td></tr>
+ *   <tr><td>{@code QuorumFailover}</td><td>replaces elections and the adoption of hellos in quorum mode</td></tr>
  *   <tr><td>{@code FailoverSteps}</td><td>the failover transitions in the table below</td></tr>
  *   <tr><td>{@code FailoverViability}</td><td>whether a failover would help</td></tr>
  *   <tr><td>{@code Selection}</td><td>selecting the replica to promote</td></tr>
@@ -68,6 +69,10 @@
  *   <tr><td>any</td><td>a configuration with a higher epoch arrives</td><td>NONE</td>
  *       <td>+config-update-from +switch-master</td></tr>
  * </table>
+ *
+ * <p>In quorum mode, only the Raft leader or SENTINEL FAILOVER leaves NONE, WAIT_START needs no votes, the promotion is
+ * {@link dev.vedette.sentinel.decide.Effect.Promote}, and a map ends WAIT_PROMOTION. The invariants below are those of
+ * the classic mode.
  *
  * <h2>Invariants</h2>
  *

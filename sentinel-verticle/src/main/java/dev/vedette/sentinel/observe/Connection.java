@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An open connection to an instance. Pipelines commands and passes each reply to its command's callback. */
-final class Connection {
+public final class Connection {
 
     private final NetSocket socket;
     private final Consumer<Reply> unsolicited;
@@ -35,7 +35,7 @@ final class Connection {
      * @param unsolicited receives replies that belong to no pending command, such as Pub/Sub messages
      * @param lost receives the reason when the connection is lost; not called after {@link #close()}
      */
-    static Connection over(NetSocket socket, Consumer<Reply> unsolicited, Consumer<String> lost) {
+    public static Connection over(NetSocket socket, Consumer<Reply> unsolicited, Consumer<String> lost) {
         Connection connection = new Connection(socket, unsolicited, lost);
         socket.handler(connection::received);
         socket.exceptionHandler(failure -> connection.lose(String.valueOf(failure.getMessage())));
@@ -44,7 +44,7 @@ final class Connection {
     }
 
     /** Returns the socket's local IP address. */
-    String localHost() {
+    public String localHost() {
         @Nullable String host = socket.localAddress().hostAddress();
         return host == null ? socket.localAddress().host() : host;
     }
@@ -53,7 +53,7 @@ final class Connection {
         return waiting.size();
     }
 
-    void send(List<String> command, Consumer<Reply> answer) {
+    public void send(List<String> command, Consumer<Reply> answer) {
         if (!closed) {
             waiting.add(answer);
             socket.write(RespEncoder.command(ByteText.bytes(command)));
@@ -85,7 +85,7 @@ final class Connection {
     }
 
     /** Closes the connection and reports it as lost. */
-    void fail(String reason) {
+    public void fail(String reason) {
         lose(reason);
         socket.close();
     }
@@ -98,7 +98,7 @@ final class Connection {
     }
 
     /** Closes the connection. No callback runs after this. */
-    void close() {
+    public void close() {
         closed = true;
         socket.close();
     }

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class Links {
 
     private static final int CONNECT_TIMEOUT_MS = 15_000;
-    private static final int NAME_LENGTH = 8;
 
     /** A connection that is opening or open. */
     private static final class Attempt {
@@ -47,6 +47,7 @@ public final class Links {
     private final Consumer<Function<Moment, Event>> events;
     private final Map<LinkId, EnumMap<Channel, Attempt>> attempts = new HashMap<>();
     private final Map<LinkId.ToNode, String> lastInfo = new HashMap<>();
+    private BiConsumer<LinkId.ToNode, String> infoListener = (link, text) -> {};
 
     /**
      * Creates the TCP client without opening any connection.
@@ -115,20 +116,9 @@ public final class Links {
     }
 
     private void handshake(LinkId link, Channel channel, Connection connection) {
-        credentials.of(link).ifPresent(logIn -> {
-            List<String> auth = new ArrayList<>(List.of(credentials.name(link, "AUTH")));
-            logIn.user().ifPresent(auth::add);
-            auth.add(logIn.password());
-            connection.send(auth, ignored -> {});
-        });
-        String id = credentials.myId();
-        connection.send(
-                List.of(
-                        credentials.name(link, "CLIENT"),
-                        "SETNAME",
-                        "sentinel-" + id.substring(0, Math.min(NAME_LENGTH, id.length()))
-                                + (channel == Channel.COMMAND ? "-cmd" : "-pubsub")),
-                ignored -> {});
+        credentials
+                .handshake(link, channel == Channel.COMMAND ? "cmd" : "pubsub")
+                .forEach(command -> connection.send(command, ignored -> {}));
         if (channel == Channel.PUBSUB) {
             connection.sendWithoutCallback(List.of(credentials.name(link, "SUBSCRIBE"), Hello.CHANNEL));
         }
@@ -239,11 +229,17 @@ public final class Links {
                     if (reply instanceof Reply.Bulk || reply instanceof Reply.Verbatim) {
                         String text = String.valueOf(reply.byteText());
                         lastInfo.put(link, text);
+                        infoListener.accept(link, text);
                         hosts.resolved(InfoReader.read(text, believed))
                                 .onSuccess(info -> events.accept(at -> new Event.InfoArrived(at, link, info)));
                     }
                 },
                 "INFO");
+    }
+
+    /** Sets the listener that receives the text of each INFO reply before its event is raised. */
+    public void onInfo(BiConsumer<LinkId.ToNode, String> listener) {
+        infoListener = listener;
     }
 
     /** Returns the cached text of the node's last INFO reply. */

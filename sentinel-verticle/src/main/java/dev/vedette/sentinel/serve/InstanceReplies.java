@@ -12,6 +12,7 @@ import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Peer;
 import dev.vedette.sentinel.decide.Replica;
+import dev.vedette.sentinel.quorum.QuorumStatus;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,10 @@ final class InstanceReplies {
             fields.put("down-after-hint-milliseconds", master.settings().hintMs());
         }
         putIf(fields, "failover-emptied-master", master.settings().failoverEmptied() ? null : "no");
+        QuorumStatus quorum = access.quorum().status(master);
+        if (!quorum.isOff()) {
+            QuorumCommands.group(fields, "quorum-", quorum);
+        }
         return fields.build();
     }
 

@@ -2,6 +2,7 @@ package dev.vedette.sentinel.serve;
 
 import dev.vedette.sentinel.decide.KnownSentinel;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.QuorumView;
 import dev.vedette.sentinel.decide.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,8 @@ record Quorum(int usable, boolean reached, String message) {
         if (usable < master.settings().quorum()) {
             missing.add("Not enough available Sentinels to reach the specified quorum for this master");
         }
-        if (usable < voters / 2 + 1) {
+        QuorumView view = master.quorum();
+        if (view == null ? usable < voters / 2 + 1 : view.leaderId() == null) {
             missing.add("Not enough available Sentinels to reach the majority and authorize a failover");
         }
         boolean reached = missing.isEmpty();

@@ -9,6 +9,7 @@ import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
+import dev.vedette.sentinel.quorum.QuorumGroups;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,9 @@ public interface SentinelAccess {
 
     /** Returns the number of commands on the link that await a reply. */
     int pendingCommands(LinkId link);
+
+    /** Returns the Raft groups of the masters in quorum mode. */
+    QuorumGroups quorum();
 
     /** Returns the running and waiting scripts. */
     List<Script> scripts();

@@ -34,11 +34,13 @@ final class SentinelFamily {
     private final SentinelAccess access;
     private final SentinelSet settingsOfMasters;
     private final SentinelConfigCommands settingsOfAll;
+    private final QuorumCommands quorum;
 
     SentinelFamily(SentinelAccess access) {
         this.access = access;
         this.settingsOfMasters = new SentinelSet(access);
         this.settingsOfAll = new SentinelConfigCommands(access);
+        this.quorum = new QuorumCommands(access);
     }
 
     List<Command> commands() {
@@ -89,6 +91,8 @@ final class SentinelFamily {
                         about("primary", "Describes a master.", 3)
                                 .since("8.0.0")
                                 .runs(this::master),
+                        about("quorum", "Inspects or repairs the voters of a master in quorum mode.", -4)
+                                .runs(quorum::quorum),
                         about("remove", "Stops monitoring a master.", 3)
                                 .runs(call -> StateMachineRequests.ask(
                                         access, call, (at, id) -> new Event.Remove(at, id, call.word(2)))),
@@ -103,7 +107,9 @@ final class SentinelFamily {
                         about("simulate-failure", "Crashes at a chosen point of the next failover.", -3)
                                 .runs(this::simulateFailure),
                         about("slaves", "Describes the replicas of a master.", 3)
-                                .runs(call -> ofMaster(call, master -> replicas(call, master)))));
+                                .runs(call -> ofMaster(call, master -> replicas(call, master))),
+                        about("voter", "Carries a message between the sentinels of a master in quorum mode.", 4)
+                                .runs(quorum::voter)));
     }
 
     private static Command about(String name, String summary, int arity) {
@@ -342,6 +348,14 @@ final class SentinelFamily {
                         "    List running and queued scripts.",
                         "PRIMARY, PRIMARIES, GET-PRIMARY-ADDR-BY-NAME, IS-PRIMARY-DOWN-BY-ADDR",
                         "    The same as the subcommands that are spelled with MASTER.",
+                        "QUORUM STATUS <master-name>",
+                        "    Describe the voters and the in-sync set of a master in quorum mode.",
+                        "QUORUM FORGET <master-name> <host> <port>",
+                        "    Remove a stopped server from the map, or a stopped sentinel from the voters.",
+                        "QUORUM RECOVER-VOTERS <master-name> [FORCE]",
+                        "    Replace voters whose majority is lost, starting from the newest map on the servers.",
+                        "QUORUM RECOVER-SHARD <master-name> [<host> <port>] [FORCE]",
+                        "    Promote a server when no in-sync copy is left. Confirmed writes may be lost.",
                         "REMOVE <master-name>",
                         "    Stop monitoring a master.",
                         "REPLICAS <master-name>",
@@ -353,7 +367,9 @@ final class SentinelFamily {
                         "SET <master-name> <option> <value> [<option> <value> ...]",
                         "    Change settings of a master.",
                         "SIMULATE-FAILURE [CRASH-AFTER-ELECTION] [CRASH-AFTER-PROMOTION] [HELP]",
-                        "    Crash at a chosen point of the next failover.")
+                        "    Crash at a chosen point of the next failover.",
+                        "VOTER <topic> <message>",
+                        "    Carry a message between sentinels in quorum mode. For internal use.")
                 .group("sentinel");
     }
 }

@@ -16,6 +16,7 @@ import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Replica;
 import dev.vedette.sentinel.decide.State;
+import dev.vedette.sentinel.quorum.QuorumStatus;
 import dev.vedette.wire.resp.RedisVersion;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
@@ -280,6 +281,13 @@ final class ServerFamily {
                             + master.node().address().port() + ",slaves="
                             + master.replicas().size() + ",sentinels="
                             + (master.sentinels().size() + 1));
+        }
+        number = 0;
+        for (Master master : state.masters()) {
+            QuorumStatus quorum = access.quorum().status(master);
+            if (!quorum.isOff()) {
+                line(text, "quorum" + number++, QuorumCommands.infoLine(master, quorum));
+            }
         }
     }
 

@@ -268,6 +268,7 @@ final class SimSentinel {
                         m -> new Event.SwitchAnnounced(m, e.master(), e.epoch(), e.sentinel(), e.address()));
             case Effect.SlaveOf e -> slaveOf(e);
             case Effect.HandOver e -> handOver(e);
+            case Effect.Promote e -> world.say(name(), "proposes " + e.replica() + " for epoch " + e.epoch());
             case Effect.ScriptKill e ->
                 world.say(name(), "SCRIPT KILL to " + e.link().address());
         }

@@ -64,6 +64,11 @@ public abstract sealed class ClusterBus implements Shareable permits OpenBus, Se
         return vertx.sharedData().getLocalMap(KEY);
     }
 
+    /** Returns true if only processes with the cluster secret can send records. */
+    public boolean isAuthenticated() {
+        return this instanceof SealedBus;
+    }
+
     /** Publishes a record to all subscribers of the address. */
     public abstract void publish(String address, Record record);
 

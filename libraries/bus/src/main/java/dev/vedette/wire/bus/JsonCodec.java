@@ -37,7 +37,8 @@ public final class JsonCodec<T> implements MessageCodec<T, T> {
                 NodeCommand.class, NodeCommand.CODEC,
                 SentinelEvent.class, SentinelEvent.CODEC,
                 BallotCast.class, BallotCast.CODEC,
-                MasterSwitched.class, MasterSwitched.CODEC);
+                MasterSwitched.class, MasterSwitched.CODEC,
+                VoterMessage.class, VoterMessage.CODEC);
     }
 
     /** Registers the codecs of all clustered records on this bus. Idempotent. */

@@ -1,0 +1,49 @@
+package dev.vedette.sentinel.control;
+
+import dev.vedette.net.HostNames;
+import dev.vedette.wire.tls.Encryption;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the sockets of control connections, with TLS if it is configured. */
+public final class Dialer {
+
+    /** Short, so that a link recovers soon after a network partition and does not wait for TCP's back-off. */
+    private static final int CONNECT_TIMEOUT_MS = 1000;
+
+    private final Vertx vertx;
+    private final NetClient client;
+    private final @Nullable Encryption encryption;
+
+    /**
+     * Creates the TCP client without opening a connection.
+     *
+     * @param encryption the TLS setup for all connections, or null for plain TCP
+     */
+    public Dialer(Vertx vertx, Optional<String> bindSourceAddress, @Nullable Encryption encryption) {
+        NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
+        bindSourceAddress.ifPresent(options::setLocalAddress);
+        this.vertx = vertx;
+        this.client = vertx.createNetClient(options);
+        this.encryption = encryption;
+    }
+
+    Vertx vertx() {
+        return vertx;
+    }
+
+    Future<NetSocket> connect(HostPort to) {
+        return HostNames.connect(client, to.host(), to.port())
+                .compose(opened -> Encryption.secure(encryption, opened, to.host()));
+    }
+
+    /** Closes the client and all its connections. */
+    public void close() {
+        client.close();
+    }
+}

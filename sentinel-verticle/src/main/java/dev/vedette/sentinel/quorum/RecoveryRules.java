@@ -1,0 +1,77 @@
+package dev.vedette.sentinel.quorum;
+
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The preconditions of the two recovery commands. Each refusal names the cause and the remedy. */
+final class RecoveryRules {
+
+    private RecoveryRules() {}
+
+    /**
+     * Returns why a new group must not start from this map, or null.
+     *
+     * <p>The master knows the in-sync set that it commits with. If fewer nodes are missing than the smallest in-sync set
+     * has members, every other set that the lost group could have committed, or can still commit, contains a fenced
+     * node.
+     *
+     * @param newest the newest map of the fenced nodes
+     * @param fenced the ids of the nodes that no longer accept maps from the lost group
+     */
+    static @Nullable String againstRefounding(ClusterMap newest, Set<String> fenced) {
+        Shard shard = newest.onlyShard();
+        List<Node> missing = newest.nodes().values().stream()
+                .filter(node -> !fenced.contains(node.id()))
+                .toList();
+        if (fenced.contains(shard.leader().nodeId()) && missing.size() < shard.minInSync()) {
+            return null;
+        }
+        return "These servers did not respond and may have a newer map: " + addresses(missing)
+                + ". Start them, or make sure that they stay stopped and add FORCE, which can lose confirmed writes";
+    }
+
+    /** Returns why the shard must not be restarted from an unlisted copy, or null. */
+    static @Nullable String againstForcedPromotion(PromotionRules rules, boolean force) {
+        if (!rules.hasNoCopy()) {
+            return "An in-sync copy is available, so no recovery is needed. To change the master, use SENTINEL FAILOVER";
+        }
+        ClusterMap map = rules.map();
+        List<Node> missing = map.nodes().values().stream()
+                .filter(node -> map.onlyShard().inSync().stream()
+                        .anyMatch(copy -> copy.nodeId().equals(node.id()) && !rules.isDestroyed(copy)))
+                .toList();
+        if (force) {
+            return null;
+        }
+        if (!missing.isEmpty()) {
+            return "These servers are unreachable or loading, and may have every confirmed write: " + addresses(missing)
+                    + ". Start them and wait, or add FORCE to continue without them";
+        }
+        return rules.reports().stream().anyMatch(NodeReport::loading)
+                ? "A server is still loading its data. Wait for it, or add FORCE to continue without it"
+                : null;
+    }
+
+    /** Returns the remaining copy with the most data: the highest offset among the nodes that have keys. */
+    static @Nullable NodeReport bestCopy(PromotionRules rules, ToLongFunction<NodeReport> keys) {
+        return rules.reports().stream()
+                .filter(report -> rules.isRegistered(report) && !report.loading())
+                .max(Comparator.<NodeReport, Boolean>comparing(report -> keys.applyAsLong(report) > 0)
+                        .thenComparingLong(NodeReport::offset)
+                        .thenComparingLong(keys)
+                        .thenComparing(report -> rules.map().onlyShard().ledBy(report.nodeId())))
+                .orElse(null);
+    }
+
+    private static String addresses(List<Node> nodes) {
+        return nodes.stream().map(node -> node.endpoint().toString()).sorted().collect(Collectors.joining(", "));
+    }
+}
