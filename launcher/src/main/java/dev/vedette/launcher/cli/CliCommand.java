@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The {@code vedette cli} command. */
 @Command(
@@ -38,6 +40,9 @@ public final class CliCommand implements Callable<Integer> {
 
     private static final int FAILED = 1;
     private static final int USAGE = 2;
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Mixin
     private Target target = new Target();
@@ -131,7 +136,7 @@ public final class CliCommand implements Callable<Integer> {
 
     /** Runs each line of standard input. A script stops at a lost connection; the prompt continues. */
     @SuppressWarnings("SystemConsoleNull") // Since JDK 25 there is no console without a terminal.
-    private static boolean runLines(Session session) throws IOException {
+    private boolean runLines(Session session) throws IOException {
         boolean interactive = System.console() != null;
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.ISO_8859_1));
         boolean succeeded = true;
@@ -147,7 +152,7 @@ public final class CliCommand implements Callable<Integer> {
             List<String> words = Words.split(line);
             try {
                 if (words == null) {
-                    System.err.println("vedette cli: unbalanced quotes");
+                    report(new IllegalArgumentException("unbalanced quotes"));
                     succeeded = false;
                 } else if (!words.isEmpty()) {
                     succeeded &= session.run(words);
@@ -161,7 +166,10 @@ public final class CliCommand implements Callable<Integer> {
         }
     }
 
-    private static void report(Exception failure) {
-        System.err.println("vedette cli: " + failure.getMessage());
+    private void report(Exception failure) {
+        Objects.requireNonNull(spec, "injected by picocli")
+                .commandLine()
+                .getErr()
+                .println("vedette cli: " + failure.getMessage());
     }
 }

@@ -208,6 +208,6 @@ final class Target {
     }
 
     private static TrustOptions systemCas() throws IOException {
-        return TrustOptions.wrap(TrustedCas.load(List.of(), System.getenv(), System.err::println));
+        return TrustOptions.wrap(TrustedCas.load(List.of(), System.getenv(), skipped -> {}));
     }
 }
