@@ -96,6 +96,17 @@ public final class ReplicationVerticle extends VerticleBase {
                     follower.unfollow();
                 }
             }
+            case ToReplication.Detach detach -> {
+                if (detach.term() >= term) {
+                    term = detach.term();
+                    primary.role(true);
+                    follower.unfollow();
+                }
+            }
+            case ToReplication.AckFsynced fsynced -> {
+                history.requireFsync(fsynced.required());
+                follower.acknowledge();
+            }
             case ToReplication.DropMasterLink drop -> {
                 if (drop.term() == term) {
                     follower.drop(drop.reason());

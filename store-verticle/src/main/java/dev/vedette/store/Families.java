@@ -10,12 +10,14 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.cluster.ClusterCommands;
 import dev.vedette.store.family.cluster.ModuleCommands;
 import dev.vedette.store.family.connection.ClientCommands;
 import dev.vedette.store.family.connection.ConnectionCommands;
+import dev.vedette.store.family.control.ControlCommands;
 import dev.vedette.store.family.hash.FieldExpiryCommands;
 import dev.vedette.store.family.hash.HashCommands;
 import dev.vedette.store.family.key.DumpCommands;
@@ -136,6 +138,7 @@ final class Families {
             Roles roles,
             Failover failover,
             ReplicationOutbox outbox,
+            ControlAgent control,
             Executor aside) {
         List<List<Command>> families = new ArrayList<>(BEFORE_SORT);
         families.add(new SortCommands(collation).family());
@@ -187,7 +190,8 @@ final class Families {
                 new MemoryCommands(instance.config, dataset, clients.registry, memoryUse, scripting, aside).family(),
                 new MonitorCommands(clients.monitors).family(),
                 new PersistenceCommands(dataset.persistence, saving, appendOnly, shutdown, scripting).family(),
-                new ReplicationCommands(instance, dataset, roles, failover, outbox, users).family(),
+                new ReplicationCommands(instance, dataset, roles, failover, outbox, users, control).family(),
+                new ControlCommands(control).family(),
                 ClusterCommands.FAMILY,
                 ModuleCommands.FAMILY);
         return families;

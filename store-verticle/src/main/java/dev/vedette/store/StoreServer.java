@@ -13,10 +13,12 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ConfigLine;
+import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.MasterConnection;
+import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.persistence.Reload;
@@ -49,6 +51,7 @@ import dev.vedette.store.stats.ServerStats;
 import dev.vedette.store.sync.FullSync;
 import dev.vedette.store.sync.ReplicationInbox;
 import io.vertx.core.Context;
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.util.concurrent.Executor;
 import org.jetbrains.annotations.ApiStatus;
@@ -89,6 +92,9 @@ public final class StoreServer {
     /** Applies the replication verticle's reports. */
     public final ReplicationReports reports;
 
+    /** The node's end of the control plane of quorum mode and cluster mode. */
+    public final ControlAgent control;
+
     public final Saving saving;
     public final AppendOnlyFile appendOnly;
     public final DumpLoader loader;
@@ -99,7 +105,7 @@ public final class StoreServer {
     /**
      * Creates an empty master with a closed change stream.
      *
-     * @throws FatalConfigException if a rename-command, user or locale directive is invalid
+     * @throws FatalConfigException if a rename-command, user or locale directive, or the node's state file, is invalid
      */
     public StoreServer(ServerConfig config, NodeFacts facts, ServerEnvironment environment, System.Logger log)
             throws FatalConfigException {
@@ -209,6 +215,14 @@ public final class StoreServer {
         loader = new DumpLoader(config, dataset.persistence, snapshotEnvironment, scripting::checkLibraries);
         snapshots = new Snapshots(keyspace, config, dataset.persistence, snapshotEnvironment, saving, records::tell);
         shutdown = new Shutdown(instance, dataset, clients, dispatcher, saving, appendOnly, environment);
+        ControlAgent agent =
+                new ControlAgent(instance, dataset, clients, dispatcher, roles, records, snapshotEnvironment);
+        control = agent;
+        agent.connect(replicationReports, records, failover, this::rewriteConfig);
+        Runnable endIteration = environment::changed;
+        clients.commits.onOpened(endIteration);
+        replicasFirst.beforeSending(() -> agent.endIteration(endIteration));
+        shutdown.onSaved(agent::shutDown);
         OtherServers otherServers = environment.otherServers();
         datasetLoader = new DatasetLoader(
                 instance,
@@ -220,7 +234,8 @@ public final class StoreServer {
                 appendOnly,
                 snapshotEnvironment,
                 roles,
-                master);
+                master,
+                control);
 
         commands.add(Families.of(
                 instance,
@@ -246,6 +261,7 @@ public final class StoreServer {
                 roles,
                 failover,
                 records,
+                control,
                 environment::aside));
         for (ConfigLine line : config.renameLines()) {
             String refusal = commands.rename(line.words().get(1), line.words().get(2));
@@ -256,16 +272,43 @@ public final class StoreServer {
         users.load(dispatcher);
     }
 
+    private void rewriteConfig() {
+        try {
+            ConfigRewriter.rewrite(instance.config, users.describeForRewrite());
+        } catch (IOException e) {
+            instance.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE failed: " + ConfigRewriter.reason(e));
+        }
+    }
+
     /**
      * Creates the handler of the replication verticle's messages.
      *
      * @param onGarbage called when a full sync has dropped the dataset
      */
     ReplicationInbox newInbox(Runnable onGarbage, Context context) {
-        FullSync fullSync =
-                new FullSync(instance, dataset, scripting, roles, master, saving, appendOnly, loader, onGarbage);
+        FullSync fullSync = new FullSync(
+                instance,
+                dataset,
+                scripting,
+                roles,
+                master,
+                saving,
+                appendOnly,
+                loader,
+                onGarbage,
+                control::fullSyncBegins);
         return new ReplicationInbox(
-                instance.clock, dataset, scripting, outbox, roles, reports, master, snapshots, fullSync, context);
+                instance.clock,
+                dataset,
+                scripting,
+                outbox,
+                roles,
+                reports,
+                master,
+                snapshots,
+                fullSync,
+                control,
+                context);
     }
 
     /** Initializes the classes of most commands, which takes long without an AOT cache. Thread-safe. */

@@ -55,6 +55,9 @@ public final class Directives {
             "aof-recover-tail",
             "repl-backlog-max-size",
             "replica-refuse-empty-master",
+            "write-quorum",
+            "write-quorum-timeout",
+            "write-quorum-reads",
             RedisVersion.DIRECTIVE,
             "repl-assumed-replica-version",
             "dump-payload-format",
@@ -296,6 +299,14 @@ public final class Directives {
             integer("repl-backlog-ttl", 3600, 0, LONG_MAX),
             integer("min-replicas-to-write", 0, 0, INT_MAX).alias("min-slaves-to-write"),
             integer("min-replicas-max-lag", 10, 0, INT_MAX).alias("min-slaves-max-lag"),
+            checkedText(
+                    "write-quorum",
+                    "off",
+                    value -> value.matches("(?i)off|no|0|majority|[2-9]|[1-9]\\d{1,3}")
+                            ? null
+                            : "argument must be 'off', 'majority' or a number of at least 2"),
+            integer("write-quorum-timeout", 5000, 100, INT_MAX),
+            choice("write-quorum-reads", "linearizable", List.of("linearizable", "committed")),
 
             // Monitoring.
             integer("slowlog-log-slower-than", 10000, -1, LONG_MAX).renamed("commandlog-execution-slower-than"),
@@ -310,9 +321,9 @@ public final class Directives {
 
             // Redis Cluster.
             yesNo("cluster-enabled", false, IMMUTABLE),
-            text("cluster-config-file", "nodes.conf", IMMUTABLE, NO_EFFECT),
+            text("cluster-config-file", "nodes.conf", IMMUTABLE),
             integer("cluster-node-timeout", 15000, 0, LONG_MAX, NO_EFFECT),
-            integer("cluster-port", 0, 0, 65535, IMMUTABLE, NO_EFFECT),
+            integer("cluster-port", 0, 0, 65535, IMMUTABLE),
             integer("cluster-replica-validity-factor", 10, 0, INT_MAX, NO_EFFECT)
                     .alias("cluster-slave-validity-factor"),
             integer("cluster-migration-barrier", 1, 0, INT_MAX, NO_EFFECT),
@@ -322,11 +333,11 @@ public final class Directives {
             yesNo("cluster-allow-reads-when-down", false, NO_EFFECT),
             yesNo("cluster-allow-pubsubshard-when-down", true, NO_EFFECT),
             memory("cluster-link-sendbuf-limit", 0, true, 0, ULLONG_MAX, NO_EFFECT),
-            optionalText("cluster-announce-ip", NO_EFFECT),
-            special("cluster-announce-hostname", new PlainSyntax.Text(true, Directives::badHostname), "", NO_EFFECT),
-            integer("cluster-announce-port", 0, 0, 65535, NO_EFFECT),
-            integer("cluster-announce-tls-port", 0, 0, 65535, NO_EFFECT),
-            integer("cluster-announce-bus-port", 0, 0, 65535, NO_EFFECT),
+            optionalText("cluster-announce-ip"),
+            special("cluster-announce-hostname", new PlainSyntax.Text(true, Directives::badHostname), ""),
+            integer("cluster-announce-port", 0, 0, 65535),
+            integer("cluster-announce-tls-port", 0, 0, 65535),
+            integer("cluster-announce-bus-port", 0, 0, 65535),
             choice("cluster-preferred-endpoint-type", "ip", List.of("ip", "hostname", "unknown-endpoint"), NO_EFFECT));
 
     /** All directives, in the order that {@code CONFIG GET *} returns them. */

@@ -20,6 +20,7 @@ public final class History {
     private long sharedOffset = -1;
     private long savedOffset = -1;
     private boolean everOpen;
+    private boolean fsyncRequired;
     private @Nullable Backlog backlog;
 
     public History(long backlogSizeBytes) {
@@ -158,6 +159,20 @@ public final class History {
     /** Returns the last offset that this node's AOF has fsynced, or -1 if the AOF is off. */
     public long savedOffset() {
         return savedOffset;
+    }
+
+    /** Sets whether only fsynced bytes may be acknowledged. */
+    public void requireFsync(boolean required) {
+        fsyncRequired = required;
+    }
+
+    public boolean isFsyncRequired() {
+        return fsyncRequired;
+    }
+
+    /** Returns the offset for REPLCONF ACK. */
+    public long acknowledgeableOffset() {
+        return fsyncRequired ? Math.clamp(savedOffset, 0, offset) : offset;
     }
 
     /** Sets repl-backlog-size. */

@@ -120,13 +120,20 @@ public final class Follower {
     /** Replies to REPLCONF GETACK. If the AOF is behind, a second ACK follows once the offset is fsynced. */
     public void acknowledge() {
         askedOffset = node.history().offset();
-        sendAck();
+        if (node.history().acknowledgeableOffset() == askedOffset) {
+            sendAck();
+        }
     }
 
-    /** Sends the second ACK once the AOF has fsynced the offset of the last GETACK. */
+    /**
+     * Sends the second ACK once the AOF has fsynced the offset of the last GETACK. If only fsynced bytes
+     * are acknowledged, each fsync before that one is reported too.
+     */
     public void saved() {
         if (askedOffset >= 0 && node.history().savedOffset() >= askedOffset) {
             askedOffset = -1;
+            sendAck();
+        } else if (askedOffset >= 0 && node.history().isFsyncRequired()) {
             sendAck();
         }
     }
@@ -236,6 +243,7 @@ public final class Follower {
     private void connectAfter(MasterLink.Ending ending, Follow to) {
         switch (ending) {
             case MasterLink.Ending.NoLink none -> connectIn(backoff.afterNoLink());
+            case MasterLink.Ending.Fenced fenced -> connectIn(backoff.afterFenced());
             case MasterLink.Ending.Lost(LinkState during, String reason) -> {
                 switch (during) {
                     case CONNECTED -> {

@@ -3,6 +3,7 @@ package dev.vedette.replication.replica;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.syntax.ByteText;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   PING, (AUTH), REPLCONF listening-port, (REPLCONF ip-address), REPLCONF capa eof capa psync2 capa vedette,
- *   REPLCONF version, PSYNC replid offset
+ *   REPLCONF version, (REPLCONF quorum), PSYNC replid offset
  * </pre>
  */
 final class Handshake {
@@ -29,6 +30,12 @@ final class Handshake {
 
         /** Send these bytes, then wait for the next line. */
         record Send(Buffer bytes) implements Step {}
+
+        /** Get this node's identity from the store, then call {@link #identify}. */
+        record AskIdentity() implements Step {}
+
+        /** The master does not lead this node's epoch. Disconnect and retry soon. */
+        record Fenced() implements Step {}
 
         /** Get the replication offset from the store, then call {@link #psync}. */
         record AskPosition() implements Step {}
@@ -57,6 +64,8 @@ final class Handshake {
         IP,
         CAPA,
         VERSION,
+        IDENTITY,
+        QUORUM,
         POSITION,
         PSYNC,
         NOTHING
@@ -65,11 +74,14 @@ final class Handshake {
     private static final int REPLID_LENGTH = 40;
 
     private final ReplicationConfig config;
+    private final boolean fenced;
     private final System.Logger log;
     private Expecting expecting = Expecting.PONG;
     private String askedFor = "?";
 
-    Handshake(ReplicationConfig config, System.Logger log) {
+    /** @param fenced true in quorum mode, where the master must accept this node's epoch */
+    Handshake(ReplicationConfig config, boolean fenced, System.Logger log) {
+        this.fenced = fenced;
         this.config = config;
         this.log = log;
     }
@@ -113,11 +125,19 @@ final class Handshake {
             }
             case VERSION -> {
                 // Redis replies with an error, and sends its only format.
+                expecting = fenced ? Expecting.IDENTITY : Expecting.POSITION;
+                yield fenced ? new Step.AskIdentity() : new Step.AskPosition();
+            }
+            case QUORUM -> {
+                if (!line.equals("+OK")) {
+                    log.log(INFO, "The master refused this replica's epoch: " + line);
+                    yield new Step.Fenced();
+                }
                 expecting = Expecting.POSITION;
                 yield new Step.AskPosition();
             }
             case PSYNC -> answered(line);
-            case POSITION, NOTHING -> {
+            case IDENTITY, POSITION, NOTHING -> {
                 if (line.isEmpty()) {
                     yield new Step.Wait();
                 }
@@ -159,6 +179,19 @@ final class Handshake {
         if (line.startsWith("-")) {
             log.log(INFO, "(Non critical) Master does not understand REPLCONF " + option + ": " + line);
         }
+    }
+
+    /** Returns the REPLCONF QUORUM command to send. */
+    Buffer identify(CopyIdentity me) {
+        expecting = Expecting.QUORUM;
+        return command(
+                "REPLCONF",
+                "quorum",
+                me.clusterId(),
+                Long.toString(me.epoch()),
+                me.nodeId(),
+                me.copyId(),
+                me.nextCopyId());
     }
 
     /**
@@ -204,7 +237,8 @@ final class Handshake {
             }
             return new Step.Continue(other ? replid : null);
         }
-        if (line.startsWith("-NOMASTERLINK") || line.startsWith("-LOADING")) {
+        // SYNC has no acknowledgements, so it is no fallback in quorum mode.
+        if (fenced || line.startsWith("-NOMASTERLINK") || line.startsWith("-LOADING")) {
             log.log(INFO, "Master is currently unable to PSYNC but should be in the future: " + line);
             return new Step.Retry(line);
         }

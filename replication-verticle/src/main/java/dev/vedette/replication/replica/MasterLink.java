@@ -4,6 +4,7 @@ import static dev.vedette.replication.node.NodeServices.reason;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.bus.local.ToStore;
@@ -36,6 +37,9 @@ final class MasterLink implements FullSync.Link {
     sealed interface Ending {
         /** The connection or handshake failed. The cause has been logged. */
         record NoLink() implements Ending {}
+
+        /** The master does not lead this node's epoch. The reply has been logged. */
+        record Fenced() implements Ending {}
 
         /** The connection broke in the given state. */
         record Lost(LinkState during, String reason) implements Ending {}
@@ -96,7 +100,7 @@ final class MasterLink implements FullSync.Link {
         this.to = to;
         this.guard = guard;
         this.owner = owner;
-        this.handshake = new Handshake(config, node.log());
+        this.handshake = new Handshake(config, to.fenced(), node.log());
         this.socket = new MasterSocket(node.vertx());
         this.stream = new MasterStream(node.store(), to.term());
         this.lastIoMillis = node.nowMillis();
@@ -311,6 +315,8 @@ final class MasterLink implements FullSync.Link {
         switch (step) {
             case Handshake.Step.Wait wait -> {}
             case Handshake.Step.Send send -> socket.send(send.bytes());
+            case Handshake.Step.AskIdentity ask -> askIdentity();
+            case Handshake.Step.Fenced fenced -> end(new Ending.Fenced());
             case Handshake.Step.AskPosition ask -> askPosition();
             case Handshake.Step.Continue go -> continueStream(go.replid());
             case Handshake.Step.Full full -> considerSync(full.replid(), full.offset());
@@ -321,6 +327,19 @@ final class MasterLink implements FullSync.Link {
             }
             case Handshake.Step.Retry retry -> end(new Ending.NoLink());
         }
+    }
+
+    private void askIdentity() {
+        node.store().<CopyIdentity>ask(new ToStore.Identify(to.term())).onComplete(answer -> {
+            if (isOver()) {
+                return;
+            }
+            if (answer.succeeded()) {
+                socket.send(handshake.identify(answer.result()));
+            } else {
+                end(new Ending.NoLink()); // the store will send the node's new role
+            }
+        });
     }
 
     private void askPosition() {
@@ -355,6 +374,9 @@ final class MasterLink implements FullSync.Link {
         }
         enter(LinkState.CONNECTED);
         stream.openFeed();
+        if (to.fenced()) {
+            acknowledge(); // the master commits nothing until each in-sync copy has acknowledged in this epoch
+        }
     }
 
     // ------------------------------------------------------------------ full sync
@@ -438,7 +460,7 @@ final class MasterLink implements FullSync.Link {
     /** Sends REPLCONF ACK with the applied offset and, if the AOF is on, the fsynced offset. */
     void acknowledge() {
         if (state == LinkState.CONNECTED && !bareSync) {
-            String offset = Long.toString(node.history().offset());
+            String offset = Long.toString(node.history().acknowledgeableOffset());
             long saved = node.history().savedOffset();
             socket.send(
                     saved < 0

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   failure                                  delay in ms
  *   connection or handshake                  100, 200, ... 1,000, so that a restarted master is found quickly
+ *   the master does not lead the epoch       10, 20, ... 1,000, because its map is usually about to arrive
  *   lost link or interrupted transfer        0, then as above; after ten interrupted transfers, it grows to four
  *                                            times the attempt's duration, at most 60,000
  *   snapshot cannot be received or loaded    1,000, 2,000, ... 60,000, because each try costs the master a snapshot
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ReconnectBackoff {
 
     private static final long LINK_FIRST_MILLIS = 100;
+    private static final long FENCED_FIRST_MILLIS = 10;
     private static final long LINK_MAX_MILLIS = 1000;
     private static final long DATA_FIRST_MILLIS = 1000;
     private static final long DATA_MAX_MILLIS = 60_000;
@@ -43,6 +45,11 @@ final class ReconnectBackoff {
     /** Returns the delay after a failed connection or handshake. */
     long afterNoLink() {
         return growing(LINK_FIRST_MILLIS, failures++, LINK_MAX_MILLIS);
+    }
+
+    /** Returns the delay after the master refused REPLCONF QUORUM. */
+    long afterFenced() {
+        return growing(FENCED_FIRST_MILLIS, failures++, LINK_MAX_MILLIS);
     }
 
     /** Returns the delay after an established link broke. */

@@ -34,7 +34,7 @@ class HandshakeTest {
     }
 
     private static Handshake untilPsync() {
-        Handshake handshake = new Handshake(config(null, null, null), LOG);
+        Handshake handshake = new Handshake(config(null, null, null), false, LOG);
         handshake.line("+PONG");
         handshake.line("+OK");
         handshake.line("+OK");
@@ -44,7 +44,7 @@ class HandshakeTest {
 
     @Test
     void saysWhatRedisSays() {
-        Handshake handshake = new Handshake(config(null, null, null), LOG);
+        Handshake handshake = new Handshake(config(null, null, null), false, LOG);
         assertEquals("*1\r\n$4\r\nPING\r\n", handshake.begin().toString());
         Buffer words =
                 assertInstanceOf(Step.Send.class, handshake.line("+PONG")).bytes();
@@ -60,7 +60,7 @@ class HandshakeTest {
 
     @Test
     void saysUserPasswordAndAddress() {
-        Handshake handshake = new Handshake(config("10.0.0.9", "joe", "secret"), LOG);
+        Handshake handshake = new Handshake(config("10.0.0.9", "joe", "secret"), false, LOG);
         Buffer words = assertInstanceOf(Step.Send.class, handshake.line("-NOAUTH Authentication required."))
                 .bytes();
         assertEquals(
@@ -78,7 +78,7 @@ class HandshakeTest {
 
     @Test
     void givesUpOnAWrongPassword() {
-        Handshake handshake = new Handshake(config(null, null, "wrong"), LOG);
+        Handshake handshake = new Handshake(config(null, null, "wrong"), false, LOG);
         handshake.line("-NOAUTH Authentication required.");
         assertInstanceOf(Step.Retry.class, handshake.line("-WRONGPASS invalid username-password pair"));
     }
@@ -86,7 +86,7 @@ class HandshakeTest {
     @ParameterizedTest
     @ValueSource(strings = {"-LOADING Redis is loading the dataset in memory", "HTTP/1.1 400 Bad Request", "-ERR x"})
     void givesUpOnAnOddAnswerToPing(String answer) {
-        assertInstanceOf(Step.Retry.class, new Handshake(config(null, null, null), LOG).line(answer));
+        assertInstanceOf(Step.Retry.class, new Handshake(config(null, null, null), false, LOG).line(answer));
     }
 
     @Test

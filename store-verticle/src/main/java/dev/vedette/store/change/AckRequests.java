@@ -26,7 +26,14 @@ public final class AckRequests {
      * request. Does nothing on a replica, which must forward its master's stream unchanged.
      */
     public void ask() {
-        if (!replication.isReplica() && replication.streamKept && changes.isOpen() && changes.offset() != endOfLast) {
+        if (changes.offset() != endOfLast) {
+            askAgain();
+        }
+    }
+
+    /** Like {@link #ask}, but also if nothing has changed. The reply proves that a replica still follows this master. */
+    public void askAgain() {
+        if (!replication.isReplica() && replication.streamKept && changes.isOpen()) {
             changes.append(GETACK, 0, GETACK.length);
             endOfLast = changes.offset();
         }

@@ -1,5 +1,6 @@
 package dev.vedette.store.client;
 
+import dev.vedette.store.gate.CommitRounds;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.session.Session;
@@ -12,7 +13,8 @@ public final class ClientState {
     public final ClientRegistry registry = new ClientRegistry();
     public final Watches watches = new Watches();
     public final KeyWaits keyWaits = new KeyWaits();
-    public final PubSub pubSub = new PubSub();
+    public final CommitRounds commits = new CommitRounds();
+    public final PubSub pubSub = new PubSub(commits);
     /** Clients that sent MONITOR. */
     public final Set<Session> monitors = new LinkedHashSet<>();
 
@@ -21,7 +23,7 @@ public final class ClientState {
     public final Migrations migrations;
 
     public ClientState(Clock clock, Settings settings) {
-        tracking = new Tracking(registry, clock, settings);
+        tracking = new Tracking(registry, clock, settings, commits);
         pauses = new Pauses(clock, registry);
         migrations = new Migrations(pauses);
     }

@@ -25,7 +25,9 @@ public final class Pauses {
         PROCESS_PAUSE,
         /** The server has just started and is creating its first AOF. */
         FIRST_FILE,
-        RELOAD
+        RELOAD,
+        /** The server was a master, and waits for the map to give it a role. */
+        NO_ROLE
     }
 
     private record Pause(long untilMillis, boolean all) {}
@@ -54,6 +56,14 @@ public final class Pauses {
      */
     public boolean postpones(boolean mayReplicate) {
         return untilMillis != 0 && (all || mayReplicate);
+    }
+
+    /** Returns whether a pause needs the change stream to stand still. In quorum mode, even reads add to it. */
+    public boolean freezesStream() {
+        return untilMillis != 0
+                && (pauses.containsKey(Purpose.SHUTDOWN)
+                        || pauses.containsKey(Purpose.FAILOVER)
+                        || pauses.containsKey(Purpose.PROCESS_PAUSE));
     }
 
     /**

@@ -1,11 +1,13 @@
 package dev.vedette.store.client;
 
+import dev.vedette.store.gate.CommitRounds;
 import dev.vedette.store.session.ByteKey;
 import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.Subscriptions;
 import dev.vedette.syntax.Glob;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Tracks subscriptions and delivers published messages. */
 public final class PubSub {
 
+    private static final byte[] HELLO = "__sentinel__:hello".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] MESSAGE = "message".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] PATTERN_MESSAGE = "pmessage".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] SHARD_MESSAGE = "smessage".getBytes(StandardCharsets.US_ASCII);
@@ -31,6 +34,11 @@ public final class PubSub {
     private final Map<ByteKey, Set<Session>> patterns = new LinkedHashMap<>();
     private final Map<ByteKey, Set<Session>> shardChannels = new LinkedHashMap<>();
     private final Replies encoded = new Replies();
+    private final CommitRounds commits;
+
+    PubSub(CommitRounds commits) {
+        this.commits = commits;
+    }
 
     /** The three kinds of subscription. */
     public enum Kind {
@@ -182,7 +190,12 @@ public final class PubSub {
         byte[] shared = receivers.size() >= SHARED_RECEIVERS_MIN && encoded.length() <= SHARED_BYTES_MAX
                 ? encoded.toBytes()
                 : null;
+        // Sentinels need their hello messages most while the master cannot commit.
+        boolean held = commits.isEnabled() && !Arrays.equals(parts[parts.length - 2], HELLO);
         for (Session session : receivers) {
+            if (held) {
+                commits.await(session);
+            }
             if (shared == null || !session.connection().share(shared)) {
                 session.replies().message(encoded.buffer(), 0, encoded.length());
             }

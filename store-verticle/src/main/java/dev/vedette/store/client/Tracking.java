@@ -1,5 +1,6 @@
 package dev.vedette.store.client;
 
+import dev.vedette.store.gate.CommitRounds;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.session.ByteKey;
@@ -55,6 +56,7 @@ public final class Tracking {
     private final ClientRegistry registry;
     private final Clock clock;
     private final Settings settings;
+    private final CommitRounds commits;
     /** Maps each key to the IDs of its readers. IDs avoid retaining disconnected sessions. */
     private Map<ByteKey, Set<Long>> readers = new LinkedHashMap<>();
 
@@ -71,7 +73,8 @@ public final class Tracking {
     private boolean unsettled;
     private boolean sendScheduled;
 
-    Tracking(ClientRegistry registry, Clock clock, Settings settings) {
+    Tracking(ClientRegistry registry, Clock clock, Settings settings, CommitRounds commits) {
+        this.commits = commits;
         this.registry = registry;
         this.clock = clock;
         this.settings = settings;
@@ -376,6 +379,7 @@ public final class Tracking {
     }
 
     private void send(Session session) {
+        commits.await(session);
         session.replies().message(encoded.buffer(), 0, encoded.length());
         session.push();
     }

@@ -101,6 +101,11 @@ final class Admission {
     boolean postpones(Session session, Command command, Args args, long anyFlags) {
         boolean mayReplicate = CommandChecks.mayReplicate(anyFlags);
         if (clients.pauses.postpones(mayReplicate) && session.kind != Session.Kind.REPLICA) {
+            return !command.fullName().startsWith("control|"); // the voters may have to end the pause
+        }
+        if (clients.pauses.freezesStream()
+                && clients.commits.isEnabled()
+                && CommandChecks.dependsOnData(command, anyFlags)) {
             return true;
         }
         if (!mayReplicate

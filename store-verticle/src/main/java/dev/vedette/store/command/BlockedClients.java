@@ -6,6 +6,7 @@ import dev.vedette.store.client.ClientState;
 import dev.vedette.store.client.KeyWaits;
 import dev.vedette.store.client.Pauses;
 import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.gate.CommitRounds;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.instance.Timers;
 import dev.vedette.store.keyspace.Entries;
@@ -54,6 +55,7 @@ public final class BlockedClients {
     private final Dataset dataset;
     private final KeyWaits keyWaits;
     private final Pauses pauses;
+    private final CommitRounds commits;
     private final CommandTable<Command> commands;
     private final AccessControl accessControl;
     private final CommandRunner runner;
@@ -81,6 +83,7 @@ public final class BlockedClients {
         this.dataset = dataset;
         this.keyWaits = clients.keyWaits;
         this.pauses = clients.pauses;
+        this.commits = clients.commits;
         this.commands = commands;
         this.accessControl = accessControl;
         this.runner = runner;
@@ -150,6 +153,7 @@ public final class BlockedClients {
             @Override
             public void timedOut(Session client) {
                 timeoutReply.write(client);
+                commits.await(client); // the reply claims that the keys are still empty
             }
 
             @Override
@@ -184,6 +188,7 @@ public final class BlockedClients {
         dataset.changes.endUnit(true);
         session.writeOffset = dataset.changes.offset();
         runner.mayHaveWritten(session, sequenceBefore, true);
+        commits.await(session);
     }
 
     /** Runs deferred script work and serves the clients that a command unblocked. Does nothing while a script is busy. */

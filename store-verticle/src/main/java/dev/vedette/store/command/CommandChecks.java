@@ -124,6 +124,9 @@ public final class CommandChecks {
         if (dataset.persistence.asyncLoading && (anyFlags & CommandFlag.NO_ASYNC_LOADING.bit()) != 0) {
             return Errors.LOADING;
         }
+        if (dataset.control.refusal != null && dependsOnData(command, anyFlags)) {
+            return dataset.control.refusal;
+        }
         if (scripts.isBusy() && !command.has(CommandFlag.ALLOW_BUSY)) {
             return scripts.busyError();
         }
@@ -140,6 +143,14 @@ public final class CommandChecks {
 
     static boolean mayReplicate(long flags) {
         return (flags & (CommandFlag.WRITE.bit() | CommandFlag.MAY_REPLICATE.bit())) != 0;
+    }
+
+    /** Returns whether the command changes the replicated data, or has a reply that depends on it. */
+    static boolean dependsOnData(Command command, long flags) {
+        return mayReplicate(flags)
+                || (flags & (CommandFlag.READONLY.bit() | CommandFlag.RUNS_SCRIPTS.bit())) != 0
+                        && !command.fullName().startsWith("script|")
+                || command.fullName().equals("function|dump");
     }
 
     /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */
@@ -168,7 +179,7 @@ public final class CommandChecks {
         if (diskError != null) {
             return diskError;
         }
-        return lacksReplicas() ? Errors.NOREPLICAS : null;
+        return lacksReplicas() ? Errors.NOREPLICAS : dataset.control.refusal;
     }
 
     /**

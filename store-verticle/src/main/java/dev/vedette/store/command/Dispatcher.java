@@ -163,6 +163,7 @@ public final class Dispatcher {
         boolean write = CommandChecks.writes(anyFlags);
         long sequence = dataset.changes.sequence();
         long dirty = dataset.persistence.dirty;
+        boolean checksWatches = executed != null && session.watched != null;
         dataset.changes.setApplyingMaster(fromMaster);
         runner.execute(session, command, args, encoded, from, length, false);
         dataset.changes.setApplyingMaster(false);
@@ -175,10 +176,21 @@ public final class Dispatcher {
         if (CommandChecks.mayReplicate(anyFlags)) {
             runner.mayHaveWritten(session, sequence, write || dataset.persistence.dirty != dirty);
         }
+        if (clients.commits.isEnabled() && (checksWatches || CommandChecks.dependsOnData(command, anyFlags))) {
+            awaitCommit(session, anyFlags);
+        }
         dataset.changes.setDeferringLocal(fromMaster);
         blocked.afterCommand();
         dataset.changes.setDeferringLocal(false);
         return true;
+    }
+
+    private void awaitCommit(Session session, long anyFlags) {
+        if (instance.settings.relaxedReads && !CommandChecks.mayReplicate(anyFlags)) {
+            clients.commits.awaitChanges(session, dataset.changes.offset());
+        } else {
+            clients.commits.await(session);
+        }
     }
 
     /** Discards the client's queued transaction and its watched keys. */

@@ -11,10 +11,21 @@ public final class PendingReply {
 
     private final Session session;
     private final Dispatcher dispatcher;
-    private final Session.Wait waiting = new EndlessWait();
+    private final Session.Wait waiting;
 
     /** Blocks the call's client until {@link #complete}. */
     public PendingReply(Call call) {
+        this(call, false);
+    }
+
+    /** @param changesRole true if the awaited action may make this server a replica, which then does not end the wait */
+    public PendingReply(Call call, boolean changesRole) {
+        this.waiting = new EndlessWait() {
+            @Override
+            public boolean survivesRoleChange() {
+                return changesRole;
+            }
+        };
         this.session = call.session();
         this.dispatcher = call.dispatcher();
         call.waitFor(waiting);

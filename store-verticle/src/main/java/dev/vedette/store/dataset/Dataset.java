@@ -3,6 +3,7 @@ package dev.vedette.store.dataset;
 import dev.vedette.store.appendonly.AppendOnlyState;
 import dev.vedette.store.change.AckRequests;
 import dev.vedette.store.change.ChangeStream;
+import dev.vedette.store.change.ControlState;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.gate.ReplyGate;
@@ -18,6 +19,7 @@ public final class Dataset {
     public final ChangeStream changes;
     public final KeyChanges keyChanges;
     public final ReplicationState replication = new ReplicationState();
+    public final ControlState control = new ControlState();
     public final AckRequests ackRequests;
     public final ReplyGate gate;
     /** The state of RDB saving and of loading. */
@@ -28,7 +30,7 @@ public final class Dataset {
     public Dataset(Keyspace keyspace, ChangeStream changes, ClientState clients, Settings settings, ServerStats stats) {
         this.keyspace = keyspace;
         this.changes = changes;
-        gate = new ReplyGate(changes);
+        gate = new ReplyGate(changes, clients.commits);
         gate.addReader(appendOnly);
         ackRequests = new AckRequests(replication, changes);
         keyChanges = new KeyChanges(

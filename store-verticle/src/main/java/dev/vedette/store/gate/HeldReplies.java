@@ -75,6 +75,7 @@ public final class HeldReplies {
     /** Releases the binding of {@link #begin}. Call when the client has no output that has not been submitted or sent. */
     public void end() {
         epoch = NO_EPOCH;
+        client.commitRound = 0;
     }
 
     /** Adds bytes to the next batch, and takes ownership of them. */
@@ -106,13 +107,13 @@ public final class HeldReplies {
 
     /** Returns true if a message from the running command may be sent without a check at the end of that command. */
     public boolean isOpen() {
-        return !closed && isEmpty() && gate.isOpen();
+        return !closed && isEmpty() && client.commitRound == 0 && gate.isOpen();
     }
 
     private Position position() {
         begin();
         checkedWrite = client.changedSequence;
-        return gate.end(epoch, checkedWrite);
+        return gate.end(epoch, checkedWrite, client.commitRound);
     }
 
     /**

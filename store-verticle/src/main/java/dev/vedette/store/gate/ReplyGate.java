@@ -8,7 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a reply may be sent: once every {@link Reader} has passed its {@link Position}.
+ * Decides when a reply may be sent: once every {@link Reader} has passed its {@link Position} and, in quorum
+ * mode, its round is committed.
  *
  * <p>Offsets are comparable only within an epoch, which ends when the role changes or the dataset is replaced.
  * Invariant: a reader that compares offsets never sees a position of an earlier epoch. Such a reply is discarded.
@@ -21,8 +22,14 @@ public final class ReplyGate {
      * @param offset the replication offset in {@code epoch}
      * @param sequence the same point as a {@link ChangeStream#sequence}, which is comparable across epochs
      * @param writeSequence the sequence number after the client's own last write
+     * @param round the {@linkplain CommitRounds round} that must be committed first, or 0 for none
      */
-    public record Position(long epoch, long offset, long sequence, long writeSequence) {}
+    public record Position(long epoch, long offset, long sequence, long writeSequence, long round) {
+        /** Creates a position that waits for no commit. */
+        public Position(long epoch, long offset, long sequence, long writeSequence) {
+            this(epoch, offset, sequence, writeSequence, 0);
+        }
+    }
 
     /** What to do with a reply, in order of precedence. */
     public enum Verdict {
@@ -51,6 +58,7 @@ public final class ReplyGate {
     }
 
     private final ChangeStream changes;
+    private final CommitRounds commits;
     private final List<Reader> readers = new ArrayList<>();
     private List<HeldReplies> outputs = new ArrayList<>();
     private final Set<Runnable> commands = new LinkedHashSet<>();
@@ -58,7 +66,8 @@ public final class ReplyGate {
     private boolean advancing;
     private boolean advanceAgain;
 
-    public ReplyGate(ChangeStream changes) {
+    public ReplyGate(ChangeStream changes, CommitRounds commits) {
+        this.commits = commits;
         this.changes = changes;
     }
 
@@ -77,13 +86,13 @@ public final class ReplyGate {
         acknowledged();
     }
 
-    Position end(long replyEpoch, long writeSequence) {
-        return new Position(replyEpoch, changes.offset(), changes.sequence(), writeSequence);
+    Position end(long replyEpoch, long writeSequence, long round) {
+        return new Position(replyEpoch, changes.offset(), changes.sequence(), writeSequence, round);
     }
 
     /** Returns the verdict of all readers. */
     Verdict check(Position position) {
-        Verdict strictest = Verdict.PASS;
+        Verdict strictest = position.round == 0 ? Verdict.PASS : commits.check(position.round);
         for (int i = 0; i < readers.size(); i++) {
             Verdict verdict = check(position, readers.get(i));
             strictest = verdict.compareTo(strictest) > 0 ? verdict : strictest;
@@ -108,6 +117,11 @@ public final class ReplyGate {
             failure = readers.get(i).failure(sequence);
         }
         return failure;
+    }
+
+    /** Returns the number of clients whose output is held. */
+    public int heldClients() {
+        return (int) outputs.stream().filter(output -> !output.isEmpty()).count();
     }
 
     void hold(HeldReplies output) {

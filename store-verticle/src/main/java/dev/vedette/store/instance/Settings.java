@@ -81,6 +81,11 @@ public final class Settings {
     /** How long a script may run before other clients get BUSY errors, or 0 for no limit. */
     public long busyReplyThresholdMillis;
 
+    /** Whether reads in quorum mode skip the round trip to the replicas ({@code write-quorum-reads committed}). */
+    public boolean relaxedReads;
+
+    private boolean readOnlyForced;
+
     Settings(ServerConfig config) {
         this.config = config;
     }
@@ -99,8 +104,15 @@ public final class Settings {
                 followed.toArray(String[]::new));
     }
 
+    /** Overrides {@code replica-read-only no}. In quorum mode, a replica's data must be exactly the master's. */
+    public void forceReadOnlyReplica(boolean forced) {
+        readOnlyForced = forced;
+        replicaReadOnly = config.getBool("replica-read-only") || forced;
+    }
+
     private void read(Keyspace keyspace) {
-        replicaReadOnly = flag("replica-read-only");
+        replicaReadOnly = flag("replica-read-only") || readOnlyForced;
+        relaxedReads = text("write-quorum-reads").equals("committed");
         replicaServeStaleData = flag("replica-serve-stale-data");
         replicaIgnoreMaxMemory = flag("replica-ignore-maxmemory");
         minReplicasToWrite = clamped("min-replicas-to-write");

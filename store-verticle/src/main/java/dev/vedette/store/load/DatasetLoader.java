@@ -11,6 +11,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.connection.MasterConnection;
+import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.Roles;
@@ -41,6 +42,9 @@ public final class DatasetLoader {
     private final SnapshotEnvironment environment;
     private final Roles roles;
     private final MasterConnection master;
+    private final ControlAgent control;
+    private @Nullable ReplicationPoint loadedPoint;
+    private boolean loadedAof;
     private Consumer<@Nullable String> done = failure -> {};
 
     public DatasetLoader(
@@ -53,7 +57,9 @@ public final class DatasetLoader {
             AppendOnlyFile appendOnly,
             SnapshotEnvironment environment,
             Roles roles,
-            MasterConnection master) {
+            MasterConnection master,
+            ControlAgent control) {
+        this.control = control;
         this.instance = instance;
         this.dataset = dataset;
         this.pauses = pauses;
@@ -91,6 +97,9 @@ public final class DatasetLoader {
                             StoredPosition.Point point = loaded.point();
                             if (point != null) {
                                 roles.restore(point.replid(), point.offset(), point.localWrites(), loaded.recent());
+                                loadedPoint = new ReplicationPoint(
+                                        point.replid(), point.offset(), loaded.database(), point.localWrites());
+                                loadedAof = true;
                             }
                             master.select(loaded.database());
                             dataset.persistence.dirty = 0;
@@ -151,6 +160,7 @@ public final class DatasetLoader {
         if (point == null) {
             return;
         }
+        loadedPoint = point;
         roles.restore(point.replid(), point.offset(), point.localWrites(), new byte[0]);
         master.select(Math.max(0, point.database()));
         for (LoadedDump.DroppedKey dropped : dump.dropped()) {
@@ -166,7 +176,7 @@ public final class DatasetLoader {
             done.accept(failure);
             return;
         }
-        roles.begin();
+        control.start(loadedPoint, loadedAof);
         done.accept(null);
     }
 

@@ -7,6 +7,7 @@ import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.instance.Timers;
 import java.lang.System.Logger.Level;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +19,22 @@ import org.jspecify.annotations.Nullable;
  *   IN_PROGRESS --accepted--> NONE                this server is now a replica
  *   any --abort, timeout, refusal--> NONE         this server stays the master
  * </pre>
+ *
+ * <p>In quorum mode, IN_PROGRESS proposes the promotion instead, and the map changes the roles. Writes resume if that
+ * takes longer than {@code write-quorum-timeout}. The proposal may still be committed later, which loses no write.
  */
 public final class Failover {
+
+    /** Promotes a replica through the map. */
+    public interface Promoter {
+        boolean mayPromote(ReplicaProgress replica);
+
+        /** Returns whether all in-sync replicas have the whole stream. */
+        boolean isCommitted();
+
+        /** {@code done} receives null once the roles have changed, or the reason for the refusal. */
+        void promote(ReplicaProgress replica, Consumer<@Nullable String> done);
+    }
 
     private enum State {
         NONE("no-failover"),
@@ -41,7 +56,10 @@ public final class Failover {
     private final Dataset dataset;
     private final Pauses pauses;
     private final Roles roles;
+    private @Nullable Promoter promoter;
     private State state = State.NONE;
+    private boolean proposed;
+    private long attempt;
     private @Nullable String targetHost;
     private int targetPort;
     private boolean force;
@@ -53,6 +71,28 @@ public final class Failover {
         this.dataset = dataset;
         this.pauses = pauses;
         this.roles = roles;
+    }
+
+    /** Sets the promoter to use while the server's role comes from a map. */
+    public void delegate(Promoter throughMap) {
+        promoter = throughMap;
+    }
+
+    /** Returns whether the replica can be the target. */
+    public boolean mayPromote(ReplicaProgress replica) {
+        return !dataset.control.managed || promoter != null && promoter.mayPromote(replica);
+    }
+
+    /** Returns whether a promotion has been proposed. The stream must not grow, or this server would need a full sync. */
+    boolean awaitsMap() {
+        return proposed;
+    }
+
+    /** Ends a failover that a new map has made pointless. */
+    public void mapChanged() {
+        if (isInProgress() && (dataset.replication.isReplica() || state == State.IN_PROGRESS && !proposed)) {
+            end();
+        }
     }
 
     public boolean isInProgress() {
@@ -99,7 +139,9 @@ public final class Failover {
         if (state == State.NONE) {
             return;
         }
-        if (state == State.WAIT_FOR_SYNC && force && targetHost != null) {
+        if (proposed) {
+            abort("The sentinels have not committed the promotion in time");
+        } else if (state == State.WAIT_FOR_SYNC && force && targetHost != null) {
             instance.log.log(Level.INFO, "FAILOVER to " + target() + " time out exceeded, failing over.");
             proceed(targetHost, targetPort);
         } else if (state == State.WAIT_FOR_SYNC) {
@@ -112,10 +154,16 @@ public final class Failover {
         if (state != State.WAIT_FOR_SYNC) {
             return;
         }
+        if (dataset.control.managed && promoter != null && !promoter.isCommitted()) {
+            return;
+        }
         long wanted = dataset.changes.offset();
         for (ReplicaProgress replica : dataset.replication.replicas().values()) {
             boolean isTarget = targetHost == null || isAt(replica, targetHost, targetPort);
-            if (isTarget && replica.status() == ReplicaStatus.ONLINE && replica.ackOffset() == wanted) {
+            if (isTarget
+                    && replica.status() == ReplicaStatus.ONLINE
+                    && replica.ackOffset() == wanted
+                    && mayPromote(replica)) {
                 instance.log.log(
                         Level.INFO,
                         "Failover target " + replica.host() + ":" + replica.port() + " is synced, failing over.");
@@ -133,7 +181,28 @@ public final class Failover {
     private void proceed(String host, int port) {
         cancelTimers();
         enter(State.IN_PROGRESS);
-        roles.follow(host, port, true);
+        if (dataset.control.managed && promoter != null) {
+            propose(promoter, host, port);
+        } else {
+            roles.follow(host, port, true);
+        }
+    }
+
+    private void propose(Promoter throughMap, String host, int port) {
+        proposed = true;
+        long mine = ++attempt;
+        deadline = instance.clock.after(instance.config.getLong("write-quorum-timeout"), this::timedOut);
+        for (ReplicaProgress replica : dataset.replication.replicas().values()) {
+            if (isAt(replica, host, port) && throughMap.mayPromote(replica)) {
+                throughMap.promote(replica, refusal -> {
+                    if (refusal != null && proposed && attempt == mine) {
+                        abort(refusal);
+                    }
+                });
+                return;
+            }
+        }
+        abort("The target is not a connected in-sync replica");
     }
 
     /** Handles the replica's reply to PSYNC ... FAILOVER. */
@@ -151,7 +220,7 @@ public final class Failover {
     /** Aborts the failover. This server stays, or becomes again, the master. */
     public void abort(String reason) {
         instance.log.log(Level.INFO, "FAILOVER to " + target() + " aborted: " + reason);
-        boolean followsAlready = state == State.IN_PROGRESS;
+        boolean followsAlready = state == State.IN_PROGRESS && !proposed;
         end();
         if (followsAlready) {
             roles.lead();
@@ -160,6 +229,7 @@ public final class Failover {
 
     private void end() {
         cancelTimers();
+        proposed = false;
         targetHost = null;
         enter(State.NONE);
         pauses.end(Pauses.Purpose.FAILOVER);

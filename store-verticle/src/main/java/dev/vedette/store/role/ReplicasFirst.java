@@ -15,6 +15,7 @@ public final class ReplicasFirst implements ReplyGate.Reader {
     private final Dataset dataset;
     private final ReplicationOutbox outbox;
     private final Executor loop;
+    private Runnable beforeSending = () -> {};
     private long takenSequence;
     /** Reads wait for the end of the event-loop iteration, but not for changes that the AOF keeps from replicas. */
     private long readSequence;
@@ -27,8 +28,14 @@ public final class ReplicasFirst implements ReplyGate.Reader {
         this.loop = loop;
     }
 
+    /** Sets the action that may add to the stream at the end of each iteration that has changes or held replies. */
+    public void beforeSending(Runnable action) {
+        beforeSending = action;
+    }
+
     /** Passes this event-loop iteration's changes to the AOF and the replicas. */
     public void endIteration() {
+        beforeSending.run();
         takenSequence = dataset.changes.sequence();
         outbox.sendPersistedChanges();
         afterSending(dataset.gate::advance);

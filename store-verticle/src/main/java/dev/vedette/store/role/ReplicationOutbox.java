@@ -26,6 +26,7 @@ public final class ReplicationOutbox {
     private final Deque<ToReplication> held = new ArrayDeque<>();
 
     private boolean ackWanted;
+    private Runnable onRejected = () -> {};
 
     /**
      * @param isAhead tests whether sending the stream up to an offset would put replicas ahead of this server's AOF
@@ -120,6 +121,12 @@ public final class ReplicationOutbox {
         replication.shift(changes.offset(), ReplicationState.newReplid());
         tell(new ToReplication.StreamRejected(replication.term()));
         sendIdentity(false, true);
+        onRejected.run();
+    }
+
+    /** Sets the action that runs after {@link #rejectMasterStream}. */
+    public void onRejected(Runnable action) {
+        onRejected = action;
     }
 
     /** Drops the link to the master, after a protocol error or CLIENT KILL. The replica then reconnects. */

@@ -21,6 +21,13 @@ import java.nio.charset.StandardCharsets;
  */
 public final class ReplicationReports {
 
+    /** Follows the replicas' links. */
+    public interface ReplicaListener {
+        default void progressed(ToStore.ReplicaProgress progress) {}
+
+        default void gone(long clientId) {}
+    }
+
     private final System.Logger log;
     private final Dataset dataset;
     private final ClientRegistry registry;
@@ -30,6 +37,7 @@ public final class ReplicationReports {
     private final Roles roles;
     private final Failover failover;
     private final ProcessPauseGuard pauseGuard;
+    private ReplicaListener listener = new ReplicaListener() {};
     private long toldSaved = -1;
 
     public ReplicationReports(
@@ -53,6 +61,10 @@ public final class ReplicationReports {
         this.pauseGuard = pauseGuard;
     }
 
+    public void listen(ReplicaListener newListener) {
+        listener = newListener;
+    }
+
     /** Handles a report. Requests and snapshot messages are not accepted here. */
     public void take(ToStore report) {
         ReplicationState state = dataset.replication;
@@ -65,6 +77,7 @@ public final class ReplicationReports {
                 if (session != null) {
                     dispatcher.forget(session);
                 }
+                listener.gone(gone.clientId());
                 failover.replicaMoved();
             }
             case ToStore.ReplicaSaid said -> replicaSaid(said);
@@ -80,7 +93,7 @@ public final class ReplicationReports {
                 }
             }
             case ToStore.AppendToStream append -> {
-                if (!state.isReplica() && !pauseGuard.holds()) {
+                if (!state.isReplica() && !pauseGuard.holds() && !failover.awaitsMap()) {
                     byte[] bytes = append.bytes().getBytes();
                     dataset.changes.append(bytes, 0, bytes.length);
                 }
@@ -101,6 +114,7 @@ public final class ReplicationReports {
             case ToStore.SnapshotCancel cancel -> throw notAReport(cancel);
             case ToStore.ApplyStream apply -> throw notAReport(apply);
             case ToStore.StopApplying request -> throw notAReport(request);
+            case ToStore.Identify request -> throw notAReport(request);
             case ToStore.ApplyMark request -> throw notAReport(request);
             case ToStore.OpenFeed request -> throw notAReport(request);
             case ToStore.SnapshotArrives arrives -> throw notAReport(arrives);
@@ -122,6 +136,7 @@ public final class ReplicationReports {
                 session.lastCommand = "replconf";
             }
         }
+        listener.progressed(progress);
         dataset.gate.acknowledged();
         failover.replicaMoved();
         if (isNew) {
@@ -132,7 +147,9 @@ public final class ReplicationReports {
     /** Called when the AOF has fsynced more of the stream, or has been turned off. */
     public void saved() {
         long upTo = dataset.appendOnly.progress.syncedOffset();
-        if (dataset.replication.isReplica() && upTo != toldSaved) {
+        if (!dataset.replication.isReplica()) {
+            toldSaved = Long.MIN_VALUE;
+        } else if (upTo != toldSaved) {
             toldSaved = upTo;
             outbox.tell(new ToReplication.SavedUpTo(upTo));
         }

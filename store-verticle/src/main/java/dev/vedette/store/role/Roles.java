@@ -112,19 +112,51 @@ public final class Roles {
         outbox.sendChanges();
     }
 
-    /** Publishes the replication position of the loaded data, and connects to the configured master, if any. */
-    public void begin() {
+    /**
+     * Publishes the replication position of the loaded data, and takes the configured role.
+     *
+     * @param connect false if a replica must not connect to its master yet
+     */
+    public void begin(boolean connect) {
         outbox.sendIdentity(replication().streamKept, false);
         MasterAddress master = instance.config.master();
         if (master != null) {
             turnTo(master.host(), master.port());
             onRole.accept(true);
-            outbox.tell(new ToReplication.Follow(replication().term(), master.host(), master.port(), false));
+            outbox.tell(
+                    connect
+                            ? new ToReplication.Follow(replication().term(), master.host(), master.port(), false)
+                            : new ToReplication.Detach(replication().term()));
         }
     }
 
     /** Becomes a replica of the given master. With {@code byFailover}, PSYNC asks that server to promote itself. */
     public void follow(String host, int port, boolean byFailover) {
+        becomeReplica(host, port);
+        outbox.tell(new ToReplication.Follow(replication().term(), host, port, byFailover));
+    }
+
+    /** Becomes a replica in quorum mode, which follows the given master only while that leads the map's epoch. */
+    public void followFenced(String host, int port) {
+        becomeReplica(host, port);
+        if (dataset.changes.hasLocalWrites()) {
+            replication().renew(); // forces a full sync, because this data is not a copy of the master's
+            outbox.sendIdentity(false, true);
+        }
+        outbox.tell(new ToReplication.SavedUpTo(dataset.appendOnly.progress.syncedOffset()));
+        outbox.tell(new ToReplication.Follow(replication().term(), host, port, false, true));
+    }
+
+    /** Closes a replica's link to its master, and opens no other. */
+    public void detach() {
+        String host = replication().masterHost();
+        if (host != null) {
+            turnTo(host, replication().masterPort());
+            outbox.tell(new ToReplication.Detach(replication().term()));
+        }
+    }
+
+    private void becomeReplica(String host, int port) {
         boolean wasMaster = !replication().isReplica();
         unblockAll(host, port);
         turnTo(host, port);
@@ -135,9 +167,8 @@ public final class Roles {
                     "Before turning into a replica, using my own master parameters to synthesize a cached master: I may"
                             + " be able to synchronize with the new master with just a partial transfer.");
             revertToPreviousReplid();
-            notifySentinels("slave");
+            notifySentinels();
         }
-        outbox.tell(new ToReplication.Follow(replication().term(), host, port, byFailover));
     }
 
     /**
@@ -183,11 +214,12 @@ public final class Roles {
         outbox.sendIdentity(true, true);
         outbox.tell(new ToReplication.Unfollow(replication().term()));
         onRole.accept(false);
-        notifySentinels("master");
+        notifySentinels();
     }
 
-    /** Announces the role change on the hello channel. Our sentinels poll INFO at once; Redis's ignore the message. */
-    private void notifySentinels(String role) {
+    /** Announces the role on the hello channel. Our sentinels poll INFO at once; Redis's ignore the message. */
+    public void notifySentinels() {
+        String role = replication().isReplica() ? "slave" : "master";
         clients.pubSub.publish(SENTINELS, ("role:" + role).getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -212,6 +244,9 @@ public final class Roles {
 
     private void unblockAll(String masterHost, int masterPort) {
         for (Session session : new ArrayList<>(clients.registry.all())) {
+            if (session.waiting != null && session.waiting.survivesRoleChange()) {
+                continue;
+            }
             dispatcher
                     .blocked()
                     .endWait(
@@ -280,6 +315,15 @@ public final class Roles {
         return outbox.identity();
     }
 
+    /** Opens the stream of a master in quorum mode, and asks the replicas to acknowledge its end. */
+    public void keepStream() {
+        if (!replication().streamKept) {
+            open(true);
+            outbox.sendIdentity(true, false);
+        }
+        dataset.ackRequests.askAgain();
+    }
+
     /** Gives up the replication history, because the dataset was dropped to make room for a full sync. */
     public void emptied() {
         outbox.sendChanges();
@@ -304,6 +348,9 @@ public final class Roles {
 
     /** Ends the replication history, because the backlog was freed after {@code repl-backlog-ttl}. */
     void closeStream() {
+        if (dataset.control.writeQuorum) {
+            return; // commits are offsets in the stream, so it must keep counting
+        }
         outbox.sendChanges();
         if (!dataset.appendOnly.enabled) {
             dataset.changes.close();

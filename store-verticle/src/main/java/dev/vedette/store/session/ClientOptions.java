@@ -8,6 +8,9 @@ public final class ClientOptions {
     public boolean noEvict;
     public boolean noTouch;
     public boolean monitor;
+
+    /** The client has used CONTROL, so it stays connected when the map changes the server's role. */
+    public boolean voter;
     /** CLIENT CAPA REDIRECT: a replica replies with its master's address instead of running a command. */
     public boolean followsRedirects;
     /** READONLY: a replica serves the client's reads instead of redirecting them. */

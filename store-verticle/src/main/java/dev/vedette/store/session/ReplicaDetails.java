@@ -1,5 +1,6 @@
 package dev.vedette.store.session;
 
+import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.wire.rdb.ServerVersion;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ public final class ReplicaDetails {
     public boolean psync2;
     public boolean rdbOnly;
     public SnapshotContents contents = SnapshotContents.ALL;
+    /** The arguments of REPLCONF QUORUM, or null. */
+    public @Nullable CopyIdentity identity;
+
     /** True after REPLCONF capa vedette. */
     public boolean vedette;
     /** The value of REPLCONF version, which only Valkey and Vedette send. */

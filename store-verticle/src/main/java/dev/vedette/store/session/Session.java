@@ -49,6 +49,9 @@ public final class Session {
     public long seenSequence;
     /** The change stream's sequence number after the client's last command that may have written data. */
     public long changedSequence;
+
+    /** In quorum mode, the round that must be committed before the client's buffered output is sent; 0 for none. */
+    public long commitRound;
     /** Whether the client's next command is waiting for CLIENT PAUSE to end. */
     public boolean postponed;
 
@@ -80,6 +83,11 @@ public final class Session {
 
         /** Deregisters the wait. Called when the client disconnects or is unblocked. */
         void cancel(Session session);
+
+        /** Returns whether the wait continues when the server becomes a replica. */
+        default boolean survivesRoleChange() {
+            return false;
+        }
 
         /** Returns the heap bytes held by this wait. */
         default long heldBytes() {

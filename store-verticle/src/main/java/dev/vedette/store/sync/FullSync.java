@@ -54,9 +54,14 @@ public final class FullSync {
     private final AppendOnlyFile appendOnly;
     private final DumpLoader loader;
     private final Runnable garbage;
+    private final Runnable newCopy;
+    private boolean copyReplaced;
     private long lastTerm = -1;
 
-    /** @param garbage called when a large amount of data has become garbage at once */
+    /**
+     * @param garbage called when a large amount of data has become garbage at once
+     * @param newCopy called once per load, before the old data is removed from memory or disk
+     */
     public FullSync(
             Instance instance,
             Dataset dataset,
@@ -66,7 +71,9 @@ public final class FullSync {
             Saving saving,
             AppendOnlyFile appendOnly,
             DumpLoader loader,
-            Runnable garbage) {
+            Runnable garbage,
+            Runnable newCopy) {
+        this.newCopy = newCopy;
         this.instance = instance;
         this.dataset = dataset;
         this.scripts = scripts;
@@ -112,6 +119,7 @@ public final class FullSync {
             return;
         }
         begin(request.term());
+        copyReplaced = false;
         if (dataset.keyspace.size() == 0 || request.path() == null) {
             log(LOADING);
         }
@@ -128,6 +136,7 @@ public final class FullSync {
 
     private DumpLoader.Load stream(RdbSource source, ToStore.LoadSnapshot request, Answer answer) {
         if (instance.config.getString("repl-diskless-load").startsWith("flush")) {
+            replaceCopy();
             stopSaving();
             appendOnly.suspend();
             flushOldData();
@@ -147,10 +156,18 @@ public final class FullSync {
         if (!dataset.replication.isReplicaIn(term)) {
             return;
         }
+        replaceCopy();
         stopSaving();
         appendOnly.suspend();
         file.checked();
         flushOldData();
+    }
+
+    private void replaceCopy() {
+        if (!copyReplaced) {
+            copyReplaced = true;
+            newCopy.run();
+        }
     }
 
     private void flushOldData() {
@@ -197,6 +214,7 @@ public final class FullSync {
     }
 
     private StreamIdentity activate(ToStore.LoadSnapshot request, @Nullable ReceivedDump file, LoadedDump dump) {
+        replaceCopy();
         stopSaving();
         appendOnly.suspend();
         loader.adopt(dump, dataset.keyspace);

@@ -1,11 +1,13 @@
 package dev.vedette.store.sync;
 
+import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.StreamFeed;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.connection.MasterConnection;
+import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.role.ReplicationOutbox;
@@ -30,6 +32,7 @@ public final class ReplicationInbox {
     private final MasterConnection master;
     private final Snapshots snapshots;
     private final FullSync fullSync;
+    private final ControlAgent control;
     private final ContextInternal context;
 
     /** @param context the store verticle's context */
@@ -43,6 +46,7 @@ public final class ReplicationInbox {
             MasterConnection master,
             Snapshots snapshots,
             FullSync fullSync,
+            ControlAgent control,
             Context context) {
         this.clock = clock;
         this.dataset = dataset;
@@ -53,6 +57,7 @@ public final class ReplicationInbox {
         this.master = master;
         this.snapshots = snapshots;
         this.fullSync = fullSync;
+        this.control = control;
         this.context = (ContextInternal) context;
     }
 
@@ -68,6 +73,7 @@ public final class ReplicationInbox {
                     master.apply(apply.bytes());
                 }
             }
+            case ToStore.Identify identify -> identify(identify.term(), message);
             case ToStore.ApplyMark mark -> reply(message, "");
             case ToStore.OpenFeed open -> reply(message, new Feed(open.term()));
             case ToStore.StopApplying stop
@@ -83,6 +89,15 @@ public final class ReplicationInbox {
             case ToStore.LoadSnapshot load -> fullSync.load(load, answer(message));
             case ToStore.CountKeys count -> reply(message, dataset.keyspace.size());
             case ToStore report -> reports.take(report);
+        }
+    }
+
+    private void identify(long term, Message<ToStore> message) {
+        CopyIdentity identity = dataset.replication.isReplicaIn(term) ? control.identity() : null;
+        if (identity == null) {
+            message.fail(1, "the role has changed");
+        } else {
+            reply(message, identity);
         }
     }
 

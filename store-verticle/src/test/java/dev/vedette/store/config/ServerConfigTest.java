@@ -62,6 +62,9 @@ class ServerConfigTest {
         actual.remove("dir");
         assertEquals("0", actual.remove("repl-backlog-max-size"));
         assertEquals("no", actual.remove("replica-refuse-empty-master"));
+        assertEquals("off", actual.remove("write-quorum"));
+        assertEquals("5000", actual.remove("write-quorum-timeout"));
+        assertEquals("linearizable", actual.remove("write-quorum-reads"));
         assertEquals("redis-7.0", actual.remove("repl-assumed-replica-version"));
         assertEquals("redis", actual.remove("dump-payload-format"));
         assertEquals("no", actual.remove("aof-recover-tail"));

@@ -89,8 +89,20 @@ public sealed interface ToReplication {
      * @param term the new term
      * @param failover true to send PSYNC with the FAILOVER argument; the result arrives as {@link
      *     ToStore.FailoverAnswered}
+     * @param fenced true in quorum mode: the master must accept this node's {@link CopyIdentity} before PSYNC
      */
-    record Follow(long term, String host, int port, boolean failover) implements ToReplication {}
+    record Follow(long term, String host, int port, boolean failover, boolean fenced) implements ToReplication {
+        /** Follows a master by plain replication. */
+        public Follow(long term, String host, int port, boolean failover) {
+            this(term, host, port, failover, false);
+        }
+    }
+
+    /** Closes the master link. The node stays a replica, and has no master until the next {@link Follow}. */
+    record Detach(long term) implements ToReplication {}
+
+    /** Sets whether REPLCONF ACK covers only the fsynced part of the stream, because the copy must survive a crash. */
+    record AckFsynced(boolean required) implements ToReplication {}
 
     /** Closes the master link, because the node is a master from this term on. */
     record Unfollow(long term) implements ToReplication {}

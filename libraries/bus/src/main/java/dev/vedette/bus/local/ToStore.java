@@ -70,6 +70,9 @@ public sealed interface ToStore {
      */
     record StopApplying(long term) implements ToStore {}
 
+    /** Request: identifies this node to its master in quorum mode. Reply: a {@link CopyIdentity}. Fails in another term. */
+    record Identify(long term) implements ToStore {}
+
     /**
      * Request: a barrier with an empty reply, which confirms that the store has received all earlier {@link
      * ApplyStream} messages. It provides backpressure, so that a master cannot flood the event bus.

@@ -66,6 +66,7 @@ public final class Shutdown {
     private final Saving saving;
     private final AppendOnlyFile appendOnly;
     private final ShutdownPort port;
+    private Runnable onSaved = () -> {};
     private Set<Option> options = Set.of();
     /** Deadline for replicas to catch up, as Unix time in milliseconds; 0 if no shutdown is waiting. */
     private long deadlineMillis;
@@ -98,6 +99,11 @@ public final class Shutdown {
         this.saving = saving;
         this.appendOnly = appendOnly;
         this.port = port;
+    }
+
+    /** Sets the action that runs when the final save is over and the server is about to exit. */
+    public void onSaved(Runnable action) {
+        onSaved = action;
     }
 
     private void log(System.Logger.Level level, String text) {
@@ -214,6 +220,7 @@ public final class Shutdown {
             return;
         }
         completed = true;
+        onSaved.run();
         port.end();
     }
 

@@ -12,6 +12,7 @@ import static dev.vedette.commands.CommandFlag.NO_MULTI;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.ToReplication;
@@ -26,6 +27,7 @@ import dev.vedette.store.command.AccessControl;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.AckWait;
@@ -63,6 +65,7 @@ public final class ReplicationCommands {
     private final Failover failover;
     private final ReplicationOutbox outbox;
     private final AccessControl access;
+    private final ControlAgent control;
 
     public ReplicationCommands(
             Instance instance,
@@ -70,7 +73,9 @@ public final class ReplicationCommands {
             Roles roles,
             Failover failover,
             ReplicationOutbox outbox,
-            AccessControl access) {
+            AccessControl access,
+            ControlAgent control) {
+        this.control = control;
         this.log = instance.log;
         this.config = instance.config;
         this.dataset = dataset;
@@ -149,6 +154,13 @@ public final class ReplicationCommands {
     // ------------------------------------------------------------------ roles
 
     private void replicaOf(Call call) {
+        if (dataset.control.managed) {
+            call.fail(
+                    config.getBool("cluster-enabled")
+                            ? "ERR REPLICAOF not allowed in cluster mode."
+                            : "ERR REPLICAOF is not allowed in quorum mode. Use SENTINEL FAILOVER, or FAILOVER on the master.");
+            return;
+        }
         if (failover.isInProgress()) {
             call.fail("ERR REPLICAOF not allowed while failing over.");
             return;
@@ -157,6 +169,7 @@ public final class ReplicationCommands {
         if (call.args().is(1, "no") && call.args().is(2, "one")) {
             if (state.isReplica()) {
                 roles.lead();
+                control.roleChanged();
                 log.log(Level.INFO, "MASTER MODE enabled (user request from '" + describe(call.session()) + "')");
             }
             call.out().ok();
@@ -178,6 +191,7 @@ public final class ReplicationCommands {
             return;
         }
         roles.follow(host, (int) port, false);
+        control.roleChanged();
         log.log(
                 Level.INFO,
                 "REPLICAOF " + host + ":" + port + " enabled (user request from '" + describe(call.session()) + "')");
@@ -307,6 +321,10 @@ public final class ReplicationCommands {
     private boolean promoteForFailover(Call call, String replid) {
         ReplicationState state = dataset.replication;
         log.log(Level.WARNING, "Failover request received for replid " + replid + ".");
+        if (dataset.control.managed) {
+            call.fail("ERR PSYNC FAILOVER is not allowed, because this server's role comes from the map.");
+            return false;
+        }
         if (!state.isReplica()) {
             call.fail("ERR PSYNC FAILOVER can't be sent to a master.");
             return false;
@@ -327,6 +345,11 @@ public final class ReplicationCommands {
         }
         if (failover.isInProgress()) {
             call.fail("NOMASTERLINK Can't SYNC while failing over");
+            return;
+        }
+        String fenced = control.syncRefusal(session.replica.identity);
+        if (fenced != null) {
+            call.fail("NOMASTERLINK " + fenced);
             return;
         }
         if (call.onReplica() && dataset.replication.link != LinkState.CONNECTED) {
@@ -396,6 +419,10 @@ public final class ReplicationCommands {
             tail(call);
             return;
         }
+        if (call.argc() == 7 && call.args().is(1, "quorum")) {
+            identify(call);
+            return;
+        }
         ReplicaDetails details = call.session().replica;
         for (int i = 1; i < call.argc(); i += 2) {
             if (call.args().is(i, "ack")) {
@@ -413,6 +440,25 @@ public final class ReplicationCommands {
             }
         }
         call.out().ok();
+    }
+
+    /** REPLCONF QUORUM cluster epoch node copy next-copy: makes the acknowledgements on this link count. */
+    private void identify(Call call) {
+        Args args = call.args();
+        long epoch = call.integerArg(3);
+        if (call.failed()) {
+            return;
+        }
+        CopyIdentity identity = new CopyIdentity(args.text(2), epoch, args.text(4), args.text(5), args.text(6));
+        String refusal = call.session().kind == Session.Kind.NORMAL
+                ? control.syncRefusal(identity)
+                : "REPLCONF QUORUM must precede PSYNC";
+        if (refusal == null) {
+            call.session().replica.identity = identity;
+            call.out().ok();
+        } else {
+            call.fail("NOMASTERLINK " + refusal);
+        }
     }
 
     /**
@@ -542,6 +588,9 @@ public final class ReplicationCommands {
 
     private @Nullable String refusal(@Nullable String host, int port, long timeoutMillis, boolean force) {
         ReplicationState state = dataset.replication;
+        if (config.getBool("cluster-enabled")) {
+            return "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.";
+        }
         if (failover.isInProgress()) {
             return "ERR FAILOVER already in progress.";
         }
@@ -555,11 +604,16 @@ public final class ReplicationCommands {
             return "ERR FAILOVER with force option requires both a timeout and target HOST and IP.";
         }
         if (host == null) {
-            return null;
+            return state.replicas().values().stream().anyMatch(failover::mayPromote)
+                    ? null
+                    : "ERR FAILOVER requires a replica in the in-sync set.";
         }
         for (ReplicaProgress replica : state.replicas().values()) {
             if (Failover.isAt(replica, host, port)) {
-                return replica.status() == ReplicaStatus.ONLINE ? null : "ERR FAILOVER target replica is not online.";
+                if (replica.status() != ReplicaStatus.ONLINE) {
+                    return "ERR FAILOVER target replica is not online.";
+                }
+                return failover.mayPromote(replica) ? null : "ERR FAILOVER target replica is not in the in-sync set.";
             }
         }
         return "ERR FAILOVER target HOST and PORT is not a replica.";

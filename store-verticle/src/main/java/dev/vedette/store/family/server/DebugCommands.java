@@ -35,12 +35,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The DEBUG subcommands that apply to Vedette, for testing clients, replication and the server. The dispatcher
  * restricts access according to enable-debug-command.
  */
 public final class DebugCommands {
+
+    /** Subcommands that change the data or its replication history outside the change stream. */
+    private static final Set<String> CHANGE_ONE_COPY =
+            Set.of("reload", "loadaof", "populate", "replicate", "change-repl-id");
 
     private static final String[] HELP = {
         "CHANGE-REPL-ID",
@@ -179,6 +184,13 @@ public final class DebugCommands {
         if (sub == null || call.argc() < sub.argcMin || call.argc() > sub.argcMax) {
             call.fail("ERR unknown subcommand or wrong number of arguments for '"
                     + call.args().text(1) + "'. Try DEBUG HELP.");
+            return;
+        }
+        if (dataset.control.writeQuorum && CHANGE_ONE_COPY.contains(name)) {
+            call.fail(
+                    "ERR DEBUG " + name.toUpperCase(Locale.ROOT)
+                            + " is not allowed in quorum mode, because it could make"
+                            + " the copies differ. Restart the server to reload its files, or first use CONFIG SET write-quorum off.");
             return;
         }
         sub.handler.run(call);

@@ -507,6 +507,7 @@ final class InfoReport {
         field("repl_backlog_size", instance.config.getLong("repl-backlog-size"));
         field("repl_backlog_first_byte_offset", first);
         field("repl_backlog_histlen", backlog ? Math.max(0, offset - first + 1) : 0);
+        dataset.control.info.get().forEach(this::field);
         if (state.lostFiles() > 0) {
             field("lost_writes", state.lostWrites());
             field("lost_writes_files", state.lostFiles());

@@ -28,6 +28,9 @@ class CommandTableRedisIT {
     private static final List<String> FACTS =
             List.of("since", "group", "doc_flags", "deprecated_since", "history", "arguments");
 
+    /** Commands that no other server has. */
+    private static final Set<String> OWN = Set.of("control");
+
     private static final Pattern NEWER_ARGUMENT = Pattern.compile("since, (7\\.[24]|[89]\\.)");
 
     @TempDir
@@ -50,7 +53,7 @@ class CommandTableRedisIT {
             ServerFacts old = ServerFacts.query(redis::command);
             old.commands().forEach(this::compare);
             for (Command command : server.store.commands.all()) {
-                if (!NewerServersTest.isNewer(command)) {
+                if (!NewerServersTest.isNewer(command) && !OWN.contains(command.name())) {
                     compareDocs(command, redis, server, old);
                 }
             }

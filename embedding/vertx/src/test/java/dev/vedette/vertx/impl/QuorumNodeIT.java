@@ -1,0 +1,392 @@
+package dev.vedette.vertx.impl;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Copy;
+import dev.vedette.topology.Founding;
+import dev.vedette.topology.MapJson;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import dev.vedette.vertx.impl.QuorumGroup.Server;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The data nodes of quorum mode, with the test in the role of the voters. */
+class QuorumNodeIT {
+
+    private static final String ON = "write-quorum majority";
+    private static final String PATIENT = "write-quorum-timeout 600000";
+
+    @TempDir
+    Path directory;
+
+    private static void assertStarts(String prefix, String actual) {
+        assertTrue(actual.startsWith(prefix), actual);
+    }
+
+    @Test
+    void aMasterStartedWithTheDirectiveServesOnlyOnceItsSetIsLargeEnough() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, "replica-read-only no", "enable-debug-command yes")) {
+            Server a = group.a;
+            assertStarts("NOREPLICAS", a.call("SET", "k", "v"));
+            assertStarts("NOREPLICAS", a.call("GET", "k"));
+            assertEquals("PONG", a.call("PING"));
+            assertEquals("0", a.call("PUBLISH", "__sentinel__:hello", "x"));
+            assertEquals("waiting", a.info("quorum_status"));
+            assertEquals("no_map", a.info("quorum_blocked_reason"));
+
+            group.found("one");
+            assertEquals("ok", a.info("quorum_status"));
+            assertEquals("3", a.info("quorum_in_sync_count"));
+            assertEquals("replica", group.b.info("quorum_status"));
+            assertEquals("OK", a.call("SET", "k", "v"));
+            assertEquals("v", group.b.call("GET", "k"));
+            assertEquals("v", group.c.call("GET", "k"));
+
+            assertStarts("READONLY", group.b.call("SET", "k", "w"));
+            assertStarts("ERR REPLICAOF is not allowed in quorum mode", group.b.call("REPLICAOF", "NO", "ONE"));
+            assertStarts("ERR DEBUG RELOAD is not allowed in quorum mode", a.call("DEBUG", "RELOAD"));
+            assertStarts(
+                    "ERR PSYNC FAILOVER is not allowed",
+                    group.b.call("PSYNC", group.b.info("master_replid"), "1", "FAILOVER"));
+            assertStarts("NOMASTERLINK", a.call("REPLCONF", "QUORUM", "one", "2", "node", "copy", "next"));
+            assertStarts("NOMASTERLINK", a.call("REPLCONF", "QUORUM", "two", "1", "node", "copy", "next"));
+            assertStarts("ERR CONFIG SET failed", group.b.call("CONFIG", "SET", "write-quorum", "off"));
+        }
+    }
+
+    @Test
+    void onlyTheFirstFoundingIsAcceptedEvenAfterARestart() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON)) {
+            Server a = group.a;
+            Founding first = group.founding("one");
+            assertStarts("ERR Only a master", group.b.call("CONTROL", "FOUND", MapJson.write(first)));
+            assertEquals(MapJson.write(first), a.call("CONTROL", "FOUND", MapJson.write(first)));
+            a.kill();
+            a.start();
+            Founding second = group.founding("two");
+            assertEquals(MapJson.write(first), a.call("CONTROL", "FOUND", MapJson.write(second)));
+            assertEquals(first, a.report().founding());
+
+            a.call("CONTROL", "PUT", MapJson.write(first.map()));
+            assertStarts("ERR This node belongs to cluster one", a.call("CONTROL", "PUT", MapJson.write(second.map())));
+            assertStarts("ERR invalid ClusterMap", a.call("CONTROL", "PUT", "{}"));
+            assertStarts("NOREPLICAS", a.call("GET", "k"));
+
+            a.kill();
+            Files.writeString(a.home.resolve("quorum-" + a.port + ".json"), "{\"format\":1,\"nodeI");
+            String error =
+                    String.valueOf(assertThrows(Exception.class, a::start).getMessage());
+            assertTrue(error.contains("Can't load the node's state from"), error);
+        }
+    }
+
+    @Test
+    void repliesWaitForALostMemberUntilAMapShowsItRemoved() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, PATIENT).found("one")) {
+            Server a = group.a;
+            TestClient poll = a.client();
+            poll.send("CONTROL", "POLL", Long.toString(a.report().sequence()), "600000");
+            Copy lost = group.c.report().copy();
+            group.c.kill();
+            assertEquals(
+                    1,
+                    MapJson.read(String.valueOf(poll.read().text()), NodeReport.class)
+                            .proposals()
+                            .size());
+
+            TestClient writer = a.client();
+            writer.send("SET", "k", "v");
+            a.awaitInfo("quorum_held_replies", "1");
+            TestClient reader = a.client();
+            reader.send("GET", "k");
+            a.awaitInfo("quorum_held_replies", "2");
+            assertEquals("waiting_for_voters", a.info("quorum_blocked_reason"));
+
+            group.voteUntilInSync(a, group.b);
+            assertEquals("OK", writer.read().text());
+            assertEquals("v", reader.read().text());
+
+            group.c.start();
+            assertEquals(lost.nodeId(), group.c.report().nodeId());
+            assertNotEquals(lost, group.c.report().copy());
+            assertStarts("NOREPLICAS", group.c.call("GET", "k"));
+            assertEquals("down", group.c.info("master_link_status"));
+            group.voteUntilInSync(a, group.b, group.c);
+            assertEquals("v", group.c.call("GET", "k"));
+        }
+    }
+
+    @Test
+    void aDeposedMasterSendsNothingThatDependsOnData() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, PATIENT, "notify-keyspace-events E$").found("one")) {
+            Server a = group.a;
+            a.call("SET", "k", "old");
+            TestClient idle = a.client();
+            TestClient subscriber = a.client();
+            subscriber.call("SUBSCRIBE", "__keyevent@0__:set");
+            TestClient sentinel = a.client();
+            sentinel.call("SUBSCRIBE", "__sentinel__:hello");
+            TestClient tracker = a.client();
+            tracker.call("HELLO", "3");
+            tracker.call("CLIENT", "TRACKING", "ON");
+            tracker.call("GET", "k");
+            TestClient popper = a.client();
+            popper.send("BLPOP", "queue", "0");
+            a.awaitInfo("blocked_clients", "1");
+            TestClient watcher = a.client();
+            watcher.call("WATCH", "other");
+            watcher.call("MULTI");
+
+            assertTrue(group.promote(group.b).accepted());
+            group.voteUntilInSync(group.b, group.c);
+            assertEquals("OK", group.b.call("SET", "k", "new"));
+
+            List<List<String>> commands = List.of(
+                    List.of("GET", "k"),
+                    List.of("SET", "k", "lost"),
+                    List.of("LPUSH", "k", "wrong type"),
+                    List.of("LPUSH", "queue", "job"),
+                    List.of("EVAL", "return redis.call('get', 'k')", "0"));
+            List<TestClient> held = new ArrayList<>(List.of(subscriber, tracker, popper, watcher));
+            watcher.send("EXEC");
+            for (List<String> command : commands) {
+                held.add(a.client());
+                held.getLast().send(command.toArray(String[]::new));
+            }
+            a.awaitInfo("quorum_held_replies", Integer.toString(held.size()));
+            assertEquals("1", a.call("PUBLISH", "__sentinel__:hello", "still here"));
+            assertEquals(
+                    "still here",
+                    ((Reply.Array) sentinel.read()).values().getLast().text());
+
+            a.put();
+            held.add(idle);
+            for (TestClient client : held) {
+                assertEquals("", client.readToEnd());
+            }
+            group.voteUntilInSync(a, group.b, group.c);
+            assertEquals("new", a.call("GET", "k"));
+        }
+    }
+
+    @Test
+    void aMasterThatCannotCommitClosesWaitingClientsAndRefusesNewCommands() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON).found("one")) {
+            Server a = group.a;
+            Server follower = group.add(a);
+            follower.awaitInfo("master_link_status", "up");
+            TestClient writer = a.client();
+            for (Server replica : List.of(group.b, group.c)) {
+                replica.call("CLIENT", "PAUSE", "600000", "WRITE");
+            }
+            a.call("CONFIG", "SET", "write-quorum-timeout", "100");
+            writer.send("SET", "k", "v");
+            assertEquals("", writer.readToEnd()); // the replica without a map has the write, but does not count
+            Eventually.equal("the follower's value", "v", () -> follower.call("GET", "k"));
+            assertStarts("NOREPLICAS", a.call("SET", "refused", "v"));
+            assertStarts("NOREPLICAS", a.call("GET", "k"));
+            assertEquals("blocked", a.info("quorum_status"));
+            assertTrue(a.report().blockedMs() > 0);
+
+            a.call("CONFIG", "SET", "write-quorum-timeout", "600000");
+            group.b.call("CLIENT", "UNPAUSE");
+            group.c.call("CLIENT", "UNPAUSE");
+            group.voteUntilInSync(a, group.b, group.c);
+            Eventually.equal("the keys", "1", () -> a.call("DBSIZE"));
+        }
+    }
+
+    @Test
+    void relaxedReadsWaitOnlyForWrites() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(
+                        directory, ON, PATIENT, "write-quorum-reads committed", "repl-ping-replica-period 3600")
+                .found("one")) {
+            Server a = group.a;
+            a.call("SET", "k", "1");
+            group.c.kill();
+            assertEquals("1", a.call("GET", "k"));
+            a.client().send("SET", "k", "2");
+            a.awaitInfo("quorum_held_replies", "1");
+            TestClient reader = a.client();
+            reader.send("GET", "k");
+            a.awaitInfo("quorum_held_replies", "2");
+            group.voteUntilInSync(a, group.b);
+            assertEquals("2", reader.read().text());
+        }
+    }
+
+    @Test
+    void aMessageFromABusyScriptWaitsForTheScriptsChanges() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, PATIENT, "busy-reply-threshold 1").found("one")) {
+            Server a = group.a;
+            TestClient subscriber = a.client();
+            subscriber.call("SUBSCRIBE", "news");
+            a.client().send("EVAL", """
+                    redis.call('publish', 'news', 'done')
+                    for i = 1, 2e7 do end
+                    redis.call('set', 'k', 'v')""", "0");
+            subscriber.read();
+            assertEquals("v", group.b.call("GET", "k"));
+        }
+    }
+
+    @Test
+    void theModeTurnsOnAndOffWhileClientsStayConnected() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory)) {
+            Server a = group.a;
+            TestClient client = a.client();
+            assertEquals("absent", a.info("write_quorum"));
+            for (String clusterId : List.of("one", "two")) {
+                client.text("CONFIG", "SET", "write-quorum", "majority");
+                assertEquals("activating", a.info("quorum_status"));
+                client.text("INCR", "n");
+                group.found(clusterId);
+                assertEquals(Shard.Phase.ENFORCED, group.shard().phase());
+                assertEquals("majority", group.b.info("write_quorum"));
+                assertEquals(client.text("INCR", "n"), group.c.call("GET", "n"));
+
+                client.text("CONFIG", "SET", "write-quorum", "off");
+                group.vote(a, group.b, group.c);
+                assertEquals("absent", a.info("write_quorum"));
+                assertEquals("absent", group.b.info("write_quorum"));
+                String last = client.text("INCR", "n");
+                Eventually.equal("plain replication", last, () -> group.c.call("GET", "n"));
+            }
+            assertEquals("OK", group.c.call("REPLICAOF", "NO", "ONE"));
+            group.b.kill();
+            group.b.start();
+            Eventually.equal("the restarted replica", "6", () -> group.b.call("GET", "n"));
+        }
+    }
+
+    @Test
+    void failoverGoesThroughTheMapWithoutAFullSync() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON).found("one")) {
+            Server a = group.a;
+            a.call("SET", "k", "v");
+            Copy before = a.report().copy();
+            assertEquals("OK", a.call("FAILOVER", "TO", "127.0.0.1", Integer.toString(group.b.port)));
+            a.awaitInfo("master_failover_state", "failover-in-progress");
+            assertEquals("master", a.info("role"));
+            assertEquals("slave", group.b.info("role"));
+
+            group.vote(a, group.b, group.c);
+            assertEquals("OK", group.b.call("SET", "k", "w"));
+            assertEquals("w", a.call("GET", "k"));
+            assertEquals("no-failover", a.info("master_failover_state"));
+            assertEquals(before, a.report().copy());
+        }
+    }
+
+    /** Restarts all three servers and returns whether the voters may promote each of them. */
+    private static List<Boolean> restartAll(QuorumGroup group, boolean cleanly) {
+        List<Server> all = List.of(group.a, group.b, group.c);
+        all.forEach(cleanly ? Server::stop : Server::kill);
+        all.forEach(Server::start);
+        group.vote(group.a, group.b, group.c);
+        return all.stream()
+                .map(server -> group.shard().inSync().contains(server.report().copy()))
+                .toList();
+    }
+
+    private static void assertResumes(QuorumGroup group, Server master, String value) throws IOException {
+        assertStarts("NOREPLICAS", group.a.call("GET", "k"));
+        assertTrue(group.promote(master).accepted());
+        group.voteUntilInSync(group.a, group.b, group.c);
+        assertEquals(value, master.call("GET", "k"));
+    }
+
+    @Test
+    void aCopySurvivesACleanShutdownWithASaveButNotACrash() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, "save 3600 1").found("one")) {
+            group.a.call("SET", "k", "1");
+            assertEquals(List.of(true, true, true), restartAll(group, true));
+            assertResumes(group, group.a, "1");
+            assertEquals("0", group.a.info("sync_full"));
+
+            group.a.call("SET", "k", "2");
+            assertEquals(List.of(false, false, false), restartAll(group, false));
+            assertFalse(group.promote(group.b).accepted());
+        }
+    }
+
+    @Test
+    void aCopyDoesNotSurviveAnOlderDumpOrACloneOfItsFiles() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, "save 3600 1").found("one")) {
+            Server b = group.b;
+            Server c = group.c;
+            b.call("SAVE");
+            Path older = Files.copy(b.home.resolve("dump.rdb"), directory.resolve("older.rdb"));
+            group.a.call("SET", "k", "1");
+            List<Copy> before = List.of(b.report().copy(), c.report().copy());
+            b.stop();
+            c.stop();
+            Files.copy(older, b.home.resolve("dump.rdb"), StandardCopyOption.REPLACE_EXISTING);
+            Path claim = c.home.resolve("quorum-" + c.port + ".json.copy");
+            Files.move(Files.copy(claim, directory.resolve("clone")), claim, StandardCopyOption.REPLACE_EXISTING);
+            b.start();
+            c.start();
+            assertNotEquals(before.get(0), b.report().copy());
+            assertNotEquals(before.get(1), c.report().copy());
+        }
+    }
+
+    @Test
+    void withAppendfsyncAlwaysAllCopiesSurviveACrash() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, "appendonly yes", "appendfsync always").found("one")) {
+            for (Server server : List.of(group.a, group.b, group.c)) {
+                awaitClaim(server, true);
+            }
+            group.a.call("SET", "k", "1");
+            assertEquals(List.of(true, true, true), restartAll(group, false));
+            assertResumes(group, group.b, "1");
+
+            group.b.call("SET", "k", "2");
+            awaitClaim(group.a, true);
+            group.c.call("CONFIG", "SET", "appendfsync", "everysec");
+            awaitClaim(group.c, false);
+            assertEquals(List.of(true, true, false), restartAll(group, false));
+            assertTrue(group.promote(group.a).accepted());
+            group.voteUntilInSync(group.a, group.b, group.c);
+            assertEquals("2", group.a.call("GET", "k"));
+        }
+    }
+
+    private static void awaitClaim(Server server, boolean exists) {
+        Path claim = server.home.resolve("quorum-" + server.port + ".json.copy");
+        Eventually.equal("the claim of " + server, exists, () -> Files.exists(claim) && Files.size(claim) > 0);
+    }
+
+    @Test
+    void aFencedNodeIgnoresTheFormerVotersEvenAfterARestart() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON).found("one")) {
+            Server b = group.b;
+            ClusterMap stored = MapJson.read(b.call("CONTROL", "FENCE", "1"), ClusterMap.class);
+            assertEquals(group.map(), stored);
+            assertStarts("ERR This node has already seen generation 1", b.call("CONTROL", "FENCE", "1"));
+            group.promote(group.c);
+            b.kill();
+            b.start();
+            b.put();
+            assertEquals(stored.version(), b.report().mapVersion());
+            group.refound(1);
+            b.put();
+            assertEquals(group.map().version(), b.report().mapVersion());
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package dev.vedette.store.change;
+
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** How the map of quorum mode or cluster mode restricts this server. Written by the {@code control} package. */
+public final class ControlState {
+
+    /** Whether the role comes from a map, so that commands may not change it. */
+    public boolean managed;
+
+    /** Whether the map has a write quorum. */
+    public boolean writeQuorum;
+
+    /** The error for commands that depend on data, or null while the server may serve keys. */
+    public @Nullable String refusal;
+
+    /** Supplies the quorum fields of INFO replication. */
+    public Supplier<Map<String, String>> info = Map::of;
+}

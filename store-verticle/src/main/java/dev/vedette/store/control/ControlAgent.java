@@ -1,0 +1,625 @@
+package dev.vedette.store.control;
+
+import dev.vedette.bus.local.CopyIdentity;
+import dev.vedette.store.change.ReplicationState;
+import dev.vedette.store.client.ClientState;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.instance.Instance;
+import dev.vedette.store.instance.Timers;
+import dev.vedette.store.role.Failover;
+import dev.vedette.store.role.ReplicationOutbox;
+import dev.vedette.store.role.ReplicationReports;
+import dev.vedette.store.role.Roles;
+import dev.vedette.store.session.Session;
+import dev.vedette.store.snapshot.ReplicationPoint;
+import dev.vedette.store.snapshot.SnapshotEnvironment;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Founding;
+import dev.vedette.topology.Leader;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.MapRules;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import dev.vedette.topology.WriteQuorum;
+import dev.vedette.topology.quorum.QuorumEvent;
+import dev.vedette.topology.quorum.QuorumState;
+import dev.vedette.topology.quorum.Role;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's identity and newest map, and its exchange with the voters: maps come in, reports and proposals go out.
+ *
+ * <p>Outside quorum mode and cluster mode it is idle and has no file. A cluster-mode node that has met no other node has
+ * no voters, and applies its own proposals. Errors are worded as Redis errors without the {@code ERR} prefix.
+ */
+public final class ControlAgent {
+
+    private static final long TICK_MILLIS = 50;
+
+    /** The rewrite blocks the event loop, so it waits until the replicas and clients have reconnected. */
+    private static final long REWRITE_DELAY_MILLIS = 500;
+
+    private final Instance instance;
+    private final ServerConfig config;
+    private final Dataset dataset;
+    private final ClientState clients;
+    private final Dispatcher dispatcher;
+    private final Roles roles;
+    private final StateFile file;
+    private final OwnEndpoint endpoint;
+    private final QuorumDriver driver;
+    private final Submissions submissions = new Submissions();
+    private final List<Consumer<ClusterMap>> mapListeners = new ArrayList<>();
+    private final Set<Runnable> reportListeners = new LinkedHashSet<>();
+    private Runnable rewriteConfig = () -> {};
+    private Timers.@Nullable Timer rewriteTimer;
+    private @Nullable WriteQuorum rewrittenQuorum;
+    private @Nullable Founding founding;
+    private boolean foundingStored;
+
+    /** A first map that is being stored. The node obeys it only once a restart would remember it. */
+    private @Nullable ClusterMap firstMap;
+
+    private @Nullable NodeReport lastReport;
+    private long sequence;
+    private long registeredVersion;
+    private boolean ticking;
+    private boolean applyingLocally;
+
+    /**
+     * Reads the state file, if there is one.
+     *
+     * @throws FatalConfigException if the file cannot be used
+     */
+    public ControlAgent(
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            Dispatcher dispatcher,
+            Roles roles,
+            ReplicationOutbox outbox,
+            SnapshotEnvironment environment)
+            throws FatalConfigException {
+        this.instance = instance;
+        this.config = instance.config;
+        this.dataset = dataset;
+        this.clients = clients;
+        this.dispatcher = dispatcher;
+        this.roles = roles;
+        StateFile.Contents stored = StateFile.read(config);
+        String nodeId = stored == null ? ReplicationState.newReplid() : stored.nodeId();
+        ClusterMap map = stored == null ? null : stored.map();
+        Node listed = map == null ? null : map.nodes().get(nodeId);
+        founding = stored == null ? null : stored.founding();
+        foundingStored = founding != null;
+        file = new StateFile(config, environment, this::contents);
+        endpoint =
+                new OwnEndpoint(config, listed == null ? "" : listed.endpoint().host());
+        QuorumState initial =
+                QuorumState.start(new Leader(nodeId, ReplicationState.newReplid(), ""), endpoint.current(), map);
+        driver = new QuorumDriver(instance, dataset, clients, dispatcher, roles, outbox, initial, new Changes());
+        if (stored != null) {
+            driver.step(new QuorumEvent.Fenced(stored.fence()));
+        }
+        if (map != null && !map.released()) {
+            rewrittenQuorum = driver.wantedQuorum();
+            config.assign("write-quorum", map.writeQuorum().toString());
+        }
+    }
+
+    /**
+     * Connects the agent to the rest of the server.
+     *
+     * @param rewrite persists the configuration, as Sentinel has a server do after changing its role
+     */
+    public void connect(ReplicationReports reports, ReplicationOutbox outbox, Failover failover, Runnable rewrite) {
+        rewriteConfig = rewrite;
+        reports.listen(driver);
+        outbox.onRejected(driver::streamRejected);
+        onMap(map -> failover.mapChanged());
+        failover.delegate(new MapFailover(this, driver, dataset));
+        dataset.appendOnly.progress.onProgress(driver::advance);
+        dataset.control.info = () -> driver.info().fields(clients.commits.isEnabled() ? dataset.gate.heldClients() : 0);
+        config.onChange(changed -> directiveChanged(), "write-quorum");
+        config.onChange(
+                changed -> {
+                    if (map() != null) {
+                        file.save();
+                    }
+                    return null;
+                },
+                "dir",
+                "port",
+                "tls-port");
+    }
+
+    private StateFile.Contents contents() {
+        QuorumState state = state();
+        return new StateFile.Contents(
+                StateFile.FORMAT, nodeId(), firstMap != null ? firstMap : state.map(), founding, state.fence());
+    }
+
+    // ------------------------------------------------------------------ the map
+
+    public String nodeId() {
+        return state().self().nodeId();
+    }
+
+    /** Returns the map that the node obeys, or null. It may be from before this start: see {@link QuorumState#role}. */
+    public @Nullable ClusterMap map() {
+        return driver.map();
+    }
+
+    /** Returns the node's identity, role and newest map. */
+    public QuorumState state() {
+        return driver.state();
+    }
+
+    /** Adds a listener that runs after the node has taken its role in a new map. No script is running then. */
+    public void onMap(Consumer<ClusterMap> listener) {
+        mapListeners.add(listener);
+    }
+
+    /** Delivers a committed map. {@code done} receives null, also for an outdated map, or the reason for refusing it. */
+    public void put(ClusterMap map, Consumer<@Nullable String> done) {
+        keepTicking();
+        if (map.sharded() != config.getBool("cluster-enabled")) {
+            done.accept("The map is for a server with cluster-enabled " + (map.sharded() ? "yes" : "no"));
+        } else if (map() == null && state().accepts(map)) {
+            putFirst(map, done);
+        } else if (state().isForeign(map) && isLone() && map.nodes().containsKey(nodeId())) {
+            adopt(map);
+            done.accept(null);
+        } else if (state().isForeign(map)) {
+            done.accept("This node belongs to cluster "
+                    + Objects.requireNonNull(map()).clusterId());
+        } else {
+            dispatcher.scripts().afterwards(() -> driver.step(new QuorumEvent.MapReceived(map)));
+            done.accept(null);
+        }
+    }
+
+    private void putFirst(ClusterMap map, Consumer<@Nullable String> done) {
+        firstMap = map;
+        file.save(error -> dispatcher.scripts().afterwards(() -> {
+            instance.clock.tick();
+            if (error == null) {
+                driver.step(new QuorumEvent.MapReceived(map));
+            }
+            firstMap = null;
+            done.accept(error);
+        }));
+    }
+
+    /** Replaces the map without any check, when a lone node joins a cluster or is reset. */
+    public void adopt(ClusterMap map) {
+        dispatcher.scripts().afterwards(() -> {
+            submissions.fail("The node has joined another cluster");
+            founding = null;
+            foundingStored = false;
+            registeredVersion = 0;
+            driver.step(new QuorumEvent.MapAdopted(map));
+        });
+    }
+
+    /** Makes this cluster-mode node a master that knows no other node. Call between scripts. */
+    public void becomeLone(boolean newNodeId) {
+        if (newNodeId) {
+            driver.rename(ReplicationState.newReplid());
+        }
+        adopt(ClusterMap.ofLoneNode(
+                ReplicationState.newReplid(),
+                ReplicationState.newReplid(),
+                driver.wantedQuorum(),
+                state().self(),
+                state().endpoint()));
+    }
+
+    /** Returns whether this is a cluster-mode node without voters. */
+    public boolean isLone() {
+        ClusterMap map = map();
+        return map != null
+                && map.sharded()
+                && founding == null
+                && map.generation() == 0
+                && map.voters().isEmpty()
+                && map.nodes().size() == 1;
+    }
+
+    private final class Changes implements QuorumDriver.Listener {
+        @Override
+        public void mapAccepted(ClusterMap map) {
+            if (founding != null && (map.released() || !founding.clusterId().equals(map.clusterId()))) {
+                founding = null;
+                foundingStored = false;
+            }
+            file.save();
+            List.copyOf(mapListeners).forEach(listener -> listener.accept(map));
+            submissions.settle(state(), isLone() ? task -> file.save(error -> task.run()) : Runnable::run);
+            followDirective(map);
+            checkNodeId(map);
+            applyLocally();
+        }
+
+        @Override
+        public void roleTaken() {
+            rewriteConfigSoon();
+        }
+
+        @Override
+        public void reportChanged() {
+            ControlAgent.this.reportChanged();
+        }
+    }
+
+    /** Gives up the node id if another process has registered under it, which happens when a directory is cloned. */
+    private void checkNodeId(ClusterMap map) {
+        Node listed = map.nodes().get(nodeId());
+        if (state().registered()) {
+            registeredVersion = map.version();
+        } else if (listed != null
+                && registeredVersion > 0
+                && listed.registeredAt() > registeredVersion
+                && !map.sharded()) {
+            instance.log.log(
+                    Level.WARNING,
+                    "The server at " + listed.endpoint()
+                            + " has registered with this node's id, probably from a copy of " + StateFile.path(config)
+                            + ". This server rejoins as a new node.");
+            registeredVersion = 0;
+            driver.rename(ReplicationState.newReplid());
+            file.save();
+        }
+    }
+
+    // ------------------------------------------------------------------ proposals
+
+    /**
+     * Proposes a change until a map shows its outcome. It is applied at most once.
+     *
+     * @param done receives null, or the reason for the refusal. It never runs before this method has returned, unless
+     *     the node has no map, and it does not run while the voters have no majority
+     */
+    public void submit(MapChange change, Consumer<@Nullable String> done) {
+        if (map() == null) {
+            done.accept("This node has no map");
+            return;
+        }
+        submissions.add(change, done);
+        dispatcher.scripts().afterwards(this::applyLocally);
+        reportChanged();
+    }
+
+    private List<MapChange> proposals() {
+        List<MapChange> proposals = new ArrayList<>(state().proposals());
+        MapChange submitted = submissions.proposal(state());
+        if (submitted != null) {
+            proposals.add(submitted);
+        }
+        return proposals;
+    }
+
+    /** Does the voters' work on a lone node: applies its proposals, and promotes it after a restart. */
+    private void applyLocally() {
+        if (applyingLocally || !driver.isStarted()) {
+            return;
+        }
+        applyingLocally = true;
+        try {
+            for (ClusterMap next = nextLocalMap(); next != null; next = nextLocalMap()) {
+                driver.step(new QuorumEvent.MapReceived(next));
+            }
+        } finally {
+            applyingLocally = false;
+        }
+    }
+
+    private @Nullable ClusterMap nextLocalMap() {
+        ClusterMap map = map();
+        Shard shard = state().shard();
+        if (map == null || shard == null || !isLone()) {
+            return null;
+        }
+        List<MapChange> changes = proposals();
+        if (state().registered() && state().role() instanceof Role.Waiting) {
+            changes.addFirst(new MapChange.Promote(
+                    shard.id(), shard.version(), state().self(), dataset.changes.offset(), List.of(), true));
+        }
+        return changes.stream()
+                .map(change -> MapRules.apply(map, change).map())
+                .filter(next -> state().accepts(next))
+                .findFirst()
+                .orElse(null);
+    }
+
+    // ------------------------------------------------------------------ founding and fencing
+
+    /**
+     * Accepts the founding unless the node has accepted another. {@code done} receives null once {@link #founding} is on
+     * disk, or the reason why the node accepts none.
+     */
+    public void found(Founding proposed, Consumer<@Nullable String> done) {
+        keepTicking();
+        if (founding == null) {
+            String refusal = foundingRefusal(proposed.map());
+            if (refusal != null) {
+                done.accept(refusal);
+                return;
+            }
+            founding = proposed;
+        }
+        file.save(error -> {
+            foundingStored |= error == null && founding != null;
+            done.accept(error);
+            reportChanged();
+        });
+    }
+
+    private @Nullable String foundingRefusal(ClusterMap first) {
+        ClusterMap map = firstMap != null ? firstMap : map();
+        ClusterMap last = state().map();
+        if (map != null && !isLone()) {
+            return "This node already belongs to cluster " + map.clusterId();
+        }
+        if (map == null && last != null && last.clusterId().equals(first.clusterId())) {
+            return "This group has left quorum mode";
+        }
+        if (first.sharded() != config.getBool("cluster-enabled")) {
+            return "The map does not match this server's cluster-enabled";
+        }
+        if (!driver.isStarted() || dataset.replication.isReplica()) {
+            return "Only a master that has loaded its data can found a group";
+        }
+        if (!first.sharded() && !driver.wantedQuorum().enabled()) {
+            return "write-quorum is off on this server";
+        }
+        Shard shard = first.shardOf(nodeId());
+        return shard != null && shard.leader().equals(state().self())
+                ? null
+                : "The map does not name this server's current start and copy as the master";
+    }
+
+    /** Returns the founding that this node has durably accepted, or null. */
+    public @Nullable Founding founding() {
+        return foundingStored ? founding : null;
+    }
+
+    /** Durably promises to ignore maps of earlier generations. {@code done} receives null, or the reason for refusing. */
+    public void fence(long generation, Consumer<@Nullable String> done) {
+        ClusterMap map = map();
+        if (map == null) {
+            done.accept(null);
+        } else if (generation <= Math.max(map.generation(), state().fence())) {
+            done.accept("This node has already seen generation " + Math.max(map.generation(), state().fence()));
+        } else {
+            driver.step(new QuorumEvent.Fenced(generation));
+            reportChanged();
+            file.save(done);
+        }
+    }
+
+    // ------------------------------------------------------------------ reports
+
+    /** Notes that a voter has reached this node on this connection, which may reveal the node's own address. */
+    public void reachedBy(Session voter) {
+        voter.options.voter = true;
+        endpoint.reachedBy(voter);
+        updateEndpoint();
+        keepTicking();
+    }
+
+    /** Notes that another node has reached this one at this address. */
+    public void reachedAt(String host) {
+        endpoint.reachedAt(host);
+        updateEndpoint();
+    }
+
+    private void updateEndpoint() {
+        if (!endpoint.current().equals(state().endpoint())) {
+            driver.step(new QuorumEvent.EndpointChanged(endpoint.current()));
+            dispatcher.scripts().afterwards(this::applyLocally);
+            reportChanged();
+        }
+    }
+
+    /** Returns the node's current report for the voters. */
+    public NodeReport report() {
+        long blockedMillis = driver.blockedMillis();
+        NodeReport comparable = report(0, 0, Math.min(1, blockedMillis));
+        if (!comparable.equals(lastReport)) {
+            lastReport = comparable;
+            sequence++;
+        }
+        ReplicationState replication = dataset.replication;
+        boolean damaged = replication.isEmptied() || replication.rejectedCommand != null;
+        return report(sequence, damaged ? 0 : dataset.changes.offset(), blockedMillis);
+    }
+
+    private NodeReport report(long number, long offset, long blockedMillis) {
+        QuorumState state = state();
+        ClusterMap map = map();
+        return new NodeReport(
+                number,
+                nodeId(),
+                state.self().startId(),
+                state.self().copyId(),
+                state.endpoint(),
+                driver.wantedQuorum(),
+                map == null
+                        && driver.isStarted()
+                        && !dataset.replication.isReplica()
+                        && dataset.control.refusal == null,
+                map == null ? "" : map.clusterId(),
+                map == null ? 0 : map.version(),
+                map == null ? 0 : state.fence(),
+                driver.isStarted() && state.role() instanceof Role.Leading(long epoch) ? epoch : 0,
+                offset,
+                dataset.replication.rejectedCommand == null ? config.getInt("replica-priority") : 0,
+                !driver.isStarted() || dataset.persistence.isLoading(),
+                blockedMillis,
+                founding(),
+                proposals());
+    }
+
+    /** Runs the listener whenever the report may have changed, until {@link #unwatchReport}. */
+    public void watchReport(Runnable listener) {
+        reportListeners.add(listener);
+    }
+
+    public void unwatchReport(Runnable listener) {
+        reportListeners.remove(listener);
+    }
+
+    private void reportChanged() {
+        if (!reportListeners.isEmpty()) {
+            List.copyOf(reportListeners).forEach(Runnable::run);
+        }
+    }
+
+    // ------------------------------------------------------------------ the directive
+
+    private @Nullable String directiveChanged() {
+        ClusterMap map = map();
+        WriteQuorum wanted = driver.wantedQuorum();
+        if (map == null) {
+            driver.directiveChanged();
+            roles.notifySentinels();
+            keepTicking();
+            reportChanged();
+        } else if (!wanted.equals(map.writeQuorum()) || submissions.contains(MapChange.SetWriteQuorum.class)) {
+            if (dataset.replication.isReplica() && !map.sharded()) {
+                return "the write quorum applies to the whole replication group; change it on the master";
+            }
+            submit(new MapChange.SetWriteQuorum(wanted), error -> {
+                ClusterMap now = state().map();
+                if (error != null && now != null && !now.writeQuorum().equals(wanted)) {
+                    instance.log.log(Level.WARNING, "write-quorum " + wanted + " was not applied: " + error);
+                }
+            });
+        }
+        return null;
+    }
+
+    /** Makes CONFIG GET and the configuration file show the map's write quorum. */
+    private void followDirective(ClusterMap map) {
+        if (!submissions.contains(MapChange.SetWriteQuorum.class)) {
+            config.assign("write-quorum", map.writeQuorum().toString());
+        }
+        if (!map.writeQuorum().equals(rewrittenQuorum)) {
+            rewrittenQuorum = map.writeQuorum();
+            rewriteConfigSoon();
+        }
+    }
+
+    private void rewriteConfigSoon() {
+        if (rewriteTimer == null && config.file() != null && !config.getBool("cluster-enabled")) {
+            rewriteTimer = instance.clock.after(REWRITE_DELAY_MILLIS, () -> {
+                rewriteTimer = null;
+                rewriteConfig.run();
+            });
+        }
+    }
+
+    // ------------------------------------------------------------------ the server's life cycle
+
+    /**
+     * Gives the server its first role, after it has loaded its data.
+     *
+     * @param loaded the verified replication position of that data, or null
+     */
+    public void start(@Nullable ReplicationPoint loaded, boolean fromAof) {
+        driver.start(loaded, fromAof);
+        if (config.getBool("cluster-enabled") && map() == null) {
+            becomeLone(false);
+        }
+        applyLocally();
+        if (map() != null || driver.wantedQuorum().enabled()) {
+            keepTicking();
+        }
+        reportChanged();
+    }
+
+    private void keepTicking() {
+        if (!ticking) {
+            ticking = true;
+            instance.clock.after(TICK_MILLIS, this::tick);
+        }
+    }
+
+    private void tick() {
+        ticking = false;
+        instance.clock.tick();
+        driver.tick();
+        updateEndpoint();
+        file.retry();
+        reportChanged();
+        if (map() != null || driver.wantedQuorum().enabled() || !reportListeners.isEmpty()) {
+            keepTicking();
+        }
+    }
+
+    /** Closes the round of replies at the end of an event-loop iteration. {@code again} schedules another such end. */
+    public void endIteration(Runnable again) {
+        if (!clients.commits.isCloseDue()) {
+            return;
+        }
+        if (dispatcher.scripts().mustDefer()) {
+            dispatcher.scripts().afterwards(again); // the script's changes are not in the stream yet
+        } else {
+            driver.closeRound();
+        }
+    }
+
+    /** Call when a command has changed the role of a server that has no map. */
+    public void roleChanged() {
+        driver.updateRefusal();
+    }
+
+    /** Call once per full sync, before it removes or replaces any data. */
+    public void fullSyncBegins() {
+        driver.fullSyncBegins();
+    }
+
+    /** Call when a clean shutdown has saved the data. Blocks. */
+    public void shutDown() {
+        if (driver.isStarted() && !dataset.persistence.isLoading()) {
+            driver.copies.shutDown();
+        }
+    }
+
+    // ------------------------------------------------------------------ the replication handshake
+
+    /** Returns this replica's identity for its master, or null if it follows none in quorum mode. */
+    public @Nullable CopyIdentity identity() {
+        ClusterMap map = map();
+        return map != null && state().role() instanceof Role.Following following
+                ? new CopyIdentity(
+                        map.clusterId(),
+                        following.epoch(),
+                        nodeId(),
+                        driver.copies.copyId(),
+                        driver.copies.nextCopyId())
+                : null;
+    }
+
+    /** Returns why a replica with this identity, or with none, may not synchronize now, or null if it may. */
+    public @Nullable String syncRefusal(@Nullable CopyIdentity replica) {
+        if (replica == null) {
+            return driver.isWaitingMaster() ? "Can't SYNC while this server waits for its role" : null;
+        }
+        return clients.commits.isEnabled() && state().acceptsReplica(replica.clusterId(), replica.epoch())
+                ? null
+                : "This server does not lead epoch " + replica.epoch() + " of cluster " + replica.clusterId();
+    }
+}

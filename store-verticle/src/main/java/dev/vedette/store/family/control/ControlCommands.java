@@ -1,0 +1,204 @@
+package dev.vedette.store.family.control;
+
+import static dev.vedette.commands.CommandFlag.ADMIN;
+import static dev.vedette.commands.CommandFlag.ALLOW_BUSY;
+import static dev.vedette.commands.CommandFlag.LOADING;
+import static dev.vedette.commands.CommandFlag.NOSCRIPT;
+import static dev.vedette.commands.CommandFlag.NO_MULTI;
+import static dev.vedette.commands.CommandFlag.SKIP_SLOWLOG;
+import static dev.vedette.commands.CommandFlag.STALE;
+import static dev.vedette.store.command.Command.command;
+
+import dev.vedette.store.command.BlockedClients;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Help;
+import dev.vedette.store.control.ControlAgent;
+import dev.vedette.store.session.Session;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Founding;
+import dev.vedette.topology.MapJson;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The CONTROL command. Its replies never wait for a commit or a pause, because they are needed to end such waits. */
+public final class ControlCommands {
+
+    private static final String SINCE = "7.0.0";
+    private static final long TIMEOUT_MILLIS_MAX = 3_600_000;
+
+    private final ControlAgent agent;
+
+    public ControlCommands(ControlAgent agent) {
+        this.agent = agent;
+    }
+
+    /** Returns the command declarations. */
+    public List<Command> family() {
+        return List.of(command("control", "Connects the voters of quorum mode and cluster mode to this node.")
+                .since(SINCE)
+                .group("server")
+                .arity(-2)
+                .sub(
+                        subcommand("fence", "Makes the node ignore maps of earlier generations.", 3, this::fence),
+                        subcommand("found", "Proposes the first voters and map of a group.", 3, this::found),
+                        subcommand("map", "Returns the node's newest map.", 2, this::map),
+                        subcommand("poll", "Returns the node's report once it has changed.", 4, this::poll),
+                        subcommand("put", "Delivers a committed map.", 3, this::put),
+                        Help.of(
+                                "control",
+                                SINCE,
+                                "FENCE <generation>",
+                                "    Ignore maps of earlier generations from now on, and return the newest map.",
+                                "FOUND <json>",
+                                "    Propose the first voters and map of a group. Returns the accepted proposal.",
+                                "MAP",
+                                "    Return the newest map.",
+                                "POLL <sequence> <timeout-ms>",
+                                "    Return the node's report as soon as its sequence number differs.",
+                                "PUT <json>",
+                                "    Deliver a committed map. Returns the node's report.")));
+    }
+
+    private static Command subcommand(String name, String summary, int arity, Command.Handler handler) {
+        return command(name, summary)
+                .since(SINCE)
+                .group("server")
+                .arity(arity)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, NO_MULTI, ALLOW_BUSY)
+                .runs(handler);
+    }
+
+    private void map(Call call) {
+        write(call.session(), agent.map());
+    }
+
+    private void put(Call call) {
+        ClusterMap map = parse(call, ClusterMap.class);
+        if (map != null) {
+            agent.reachedBy(call.session());
+            agent.put(map, new Pending(call, Long.MAX_VALUE, agent::report));
+        }
+    }
+
+    private void found(Call call) {
+        Founding founding = parse(call, Founding.class);
+        if (founding != null) {
+            agent.reachedBy(call.session());
+            agent.found(founding, new Pending(call, Long.MAX_VALUE, agent::founding));
+        }
+    }
+
+    private void fence(Call call) {
+        long generation = call.integerArg(
+                2, 1, Long.MAX_VALUE / ClusterMap.VERSIONS_PER_GENERATION - 1, "ERR generation is out of range");
+        if (!call.failed()) {
+            agent.fence(generation, new Pending(call, Long.MAX_VALUE, agent::map));
+        }
+    }
+
+    private void poll(Call call) {
+        long sequence = call.integerArg(2);
+        long timeoutMillis = call.failed()
+                ? 0
+                : call.integerArg(3, 0, TIMEOUT_MILLIS_MAX, "ERR timeout is not an integer or out of range");
+        if (call.failed()) {
+            return;
+        }
+        agent.reachedBy(call.session());
+        if (timeoutMillis == 0 || agent.report().sequence() != sequence) {
+            write(call.session(), agent.report());
+        } else {
+            agent.watchReport(new Poll(call, call.wallMillis() + timeoutMillis, sequence));
+        }
+    }
+
+    private static <T> @Nullable T parse(Call call, Class<T> type) {
+        try {
+            return MapJson.read(new String(call.bytes(2), StandardCharsets.UTF_8), type);
+        } catch (IllegalArgumentException e) {
+            call.fail("ERR " + e.getMessage());
+            return null;
+        }
+    }
+
+    private static void write(Session session, @Nullable Object value) {
+        if (value == null) {
+            session.replies().nil();
+        } else {
+            session.replies().bulk(MapJson.write(value).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** A call that replies with a value once it has received null, or else with the error that it has received. */
+    private static class Pending implements Session.Wait, Consumer<@Nullable String> {
+        private final Session session;
+        private final BlockedClients blocked;
+        private final long deadlineMillis;
+        private final Supplier<@Nullable Object> value;
+
+        Pending(Call call, long deadlineMillis, Supplier<@Nullable Object> value) {
+            this.session = call.session();
+            this.blocked = call.dispatcher().blocked();
+            this.deadlineMillis = deadlineMillis;
+            this.value = value;
+            call.waitFor(this);
+        }
+
+        @Override
+        public final void accept(@Nullable String error) {
+            if (session.waiting != this) {
+                return;
+            }
+            if (error == null) {
+                write(session, value.get());
+                blocked.endWait(session);
+            } else {
+                blocked.endWait(session, "ERR " + error);
+            }
+        }
+
+        @Override
+        public final long deadlineMillis() {
+            return deadlineMillis;
+        }
+
+        @Override
+        public final void timedOut(Session client) {
+            write(client, value.get());
+        }
+
+        @Override
+        public void cancel(Session client) {}
+
+        @Override
+        public final boolean survivesRoleChange() {
+            return true;
+        }
+    }
+
+    /** A poll that waits for a report with another sequence number. */
+    private final class Poll extends Pending implements Runnable {
+        private final long sequence;
+
+        Poll(Call call, long deadlineMillis, long sequence) {
+            super(call, deadlineMillis, agent::report);
+            this.sequence = sequence;
+        }
+
+        @Override
+        public void run() {
+            if (agent.report().sequence() != sequence) {
+                accept(null);
+            }
+        }
+
+        @Override
+        public void cancel(Session client) {
+            agent.unwatchReport(this);
+        }
+    }
+}
