@@ -448,7 +448,7 @@ public final class ControlAgent {
 
     private NodeReport report(long number, long offset, long blockedMillis) {
         QuorumState state = state();
-        ClusterMap map = map();
+        ClusterMap map = state.map(); // a released map too, for voters that missed the end of their group
         return new NodeReport(
                 number,
                 nodeId(),
@@ -456,7 +456,7 @@ public final class ControlAgent {
                 state.self().copyId(),
                 state.endpoint(),
                 driver.wantedQuorum(),
-                map == null
+                map() == null
                         && driver.isStarted()
                         && !dataset.replication.isReplica()
                         && dataset.control.refusal == null,

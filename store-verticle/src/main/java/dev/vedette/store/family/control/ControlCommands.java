@@ -73,7 +73,7 @@ public final class ControlCommands {
     }
 
     private void map(Call call) {
-        write(call.session(), agent.map());
+        write(call.session(), agent.state().map());
     }
 
     private void put(Call call) {
