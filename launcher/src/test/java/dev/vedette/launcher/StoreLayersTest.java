@@ -22,6 +22,7 @@ class StoreLayersTest {
             "load",
             "connection",
             "family",
+            "cluster",
             "control",
             "role",
             "command",

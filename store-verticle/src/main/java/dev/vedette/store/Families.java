@@ -5,6 +5,7 @@ import dev.vedette.commands.CommandCommands;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.client.ClientState;
+import dev.vedette.store.cluster.ClusterMode;
 import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
@@ -79,6 +80,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** Lists every command family. The {@link CommandTable} is built from this list. */
 final class Families {
@@ -139,6 +141,7 @@ final class Families {
             Failover failover,
             ReplicationOutbox outbox,
             ControlAgent control,
+            @Nullable ClusterMode cluster,
             Executor aside) {
         List<List<Command>> families = new ArrayList<>(BEFORE_SORT);
         families.add(new SortCommands(collation).family());
@@ -149,7 +152,7 @@ final class Families {
                 families,
                 new ConnectionCommands(instance.config, clients, users).family(),
                 new ClientCommands(clients, users).family(),
-                new PubSubCommands(clients.pubSub).family(),
+                new PubSubCommands(clients.pubSub, cluster == null ? null : cluster.relay).family(),
                 new TransactionCommands(dataset.appendOnly, clients.watches).family(),
                 new ScriptCommands(scripting).family(),
                 new FunctionCommands(instance.config, dataset.persistence, scripting).family(),
@@ -192,7 +195,7 @@ final class Families {
                 new PersistenceCommands(dataset.persistence, saving, appendOnly, shutdown, scripting).family(),
                 new ReplicationCommands(instance, dataset, roles, failover, outbox, users, control).family(),
                 new ControlCommands(control).family(),
-                ClusterCommands.FAMILY,
+                new ClusterCommands(cluster, dataset).family(List.of()),
                 ModuleCommands.FAMILY);
         return families;
     }

@@ -1,6 +1,8 @@
 package dev.vedette.store;
 
 import dev.vedette.bus.local.ToReplication;
+import dev.vedette.store.cluster.ControlPlane;
+import dev.vedette.store.cluster.MessageLinks;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.family.persistence.ShutdownPort;
 import dev.vedette.store.instance.Timers;
@@ -38,6 +40,16 @@ public interface ServerEnvironment extends Timers, ShutdownPort {
     /** Returns the client for connections to other servers, used by MIGRATE. */
     default OtherServers otherServers() {
         return OtherServers.NONE;
+    }
+
+    /** Returns this server's voter. Called only in cluster mode. */
+    default ControlPlane controlPlane() {
+        return ControlPlane.NONE;
+    }
+
+    /** Returns the pub/sub links to other nodes. Called once, and only in cluster mode. */
+    default MessageLinks messageLinks() {
+        return MessageLinks.NONE;
     }
 
     /** Returns the TLS settings for the connection to the master, or null. */

@@ -6,6 +6,7 @@ import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
+import dev.vedette.store.cluster.ClusterMode;
 import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandRecorder;
@@ -95,6 +96,9 @@ public final class StoreServer {
     /** The node's end of the control plane of quorum mode and cluster mode. */
     public final ControlAgent control;
 
+    /** Null outside cluster mode. */
+    public final @Nullable ClusterMode cluster;
+
     public final Saving saving;
     public final AppendOnlyFile appendOnly;
     public final DumpLoader loader;
@@ -109,6 +113,9 @@ public final class StoreServer {
      */
     public StoreServer(ServerConfig config, NodeFacts facts, ServerEnvironment environment, System.Logger log)
             throws FatalConfigException {
+        if (config.getBool("cluster-enabled")) {
+            config.assign("databases", "1");
+        }
         Keyspace keyspace = EmptyValues.keyspace(config.getBool("cluster-enabled"), config.getInt("databases"));
         ChangeStream changes = new ChangeStream(environment::changed);
         Clock clock = new Clock(keyspace, environment::nowMillis, environment::dataClockOffsetMillis, environment);
@@ -237,6 +244,21 @@ public final class StoreServer {
                 master,
                 control);
 
+        cluster = keyspace.isBySlot()
+                ? new ClusterMode(
+                        instance,
+                        dataset,
+                        clients,
+                        commands,
+                        dispatcher,
+                        agent,
+                        environment.controlPlane(),
+                        environment.messageLinks(),
+                        betweenCommands)
+                : null;
+        if (cluster != null) {
+            cluster.start();
+        }
         commands.add(Families.of(
                 instance,
                 dataset,
@@ -262,6 +284,7 @@ public final class StoreServer {
                 failover,
                 records,
                 control,
+                cluster,
                 environment::aside));
         for (ConfigLine line : config.renameLines()) {
             String refusal = commands.rename(line.words().get(1), line.words().get(2));

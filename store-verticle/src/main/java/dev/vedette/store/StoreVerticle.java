@@ -4,6 +4,8 @@ import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.commands.Args;
+import dev.vedette.store.cluster.ControlPlane;
+import dev.vedette.store.cluster.MessageLinks;
 import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
@@ -13,6 +15,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.ClientServer;
 import dev.vedette.store.connection.CurrentEncryption;
 import dev.vedette.store.connection.LocalClient;
+import dev.vedette.store.connection.RelayLinks;
 import dev.vedette.store.connection.ServerConnections;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.heap.CompactionPolicy;
@@ -22,6 +25,7 @@ import dev.vedette.store.sync.ReplicationInbox;
 import dev.vedette.store.thread.NestedIteration;
 import dev.vedette.store.thread.Scheduling;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.topology.local.ToVoter;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
@@ -29,6 +33,8 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.System.Logger.Level;
@@ -93,9 +99,6 @@ public final class StoreVerticle extends VerticleBase {
         vertx.executeBlocking(Scheduling::prepare).onSuccess(prepared -> Scheduling.useShortTimeSlice());
         LocalCodec.register(vertx.eventBus());
         for (MissingFeatures.Finding finding : MissingFeatures.in(config)) {
-            if (finding.fatal()) {
-                return Future.failedFuture(FatalConfigException.logged("FATAL: " + finding.text() + ". Exiting."));
-            }
             log.log(Level.WARNING, finding.text() + ".");
         }
         StoreServer made;
@@ -207,6 +210,19 @@ public final class StoreVerticle extends VerticleBase {
         @Override
         public OtherServers otherServers() {
             return new ServerConnections(vertx, () -> encryption == null ? null : encryption.ofCluster());
+        }
+
+        @Override
+        public ControlPlane controlPlane() {
+            DeliveryOptions options = new DeliveryOptions(LocalCodec.OPTIONS).setSendTimeout(ToVoter.TIMEOUT_MS);
+            return request -> vertx.eventBus()
+                    .<String>request(node.voter(), request, options)
+                    .map(Message::body);
+        }
+
+        @Override
+        public MessageLinks messageLinks() {
+            return new RelayLinks(vertx, config, () -> encryption == null ? null : encryption.ofCluster(), log);
         }
 
         @Override

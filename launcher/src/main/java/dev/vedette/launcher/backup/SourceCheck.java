@@ -171,11 +171,7 @@ final class SourceCheck {
         try {
             for (MissingFeatures.Finding finding :
                     MissingFeatures.in(ServerConfig.of(directory, name + " " + Quoting.quote(value)))) {
-                if (finding.fatal()) {
-                    report.problem(finding.text());
-                } else {
-                    report.note(finding.text());
-                }
+                report.note(finding.text());
             }
         } catch (FatalConfigException refused) {
             // The earlier lines quote the value, which may be a password.

@@ -322,23 +322,23 @@ public final class Directives {
             // Redis Cluster.
             yesNo("cluster-enabled", false, IMMUTABLE),
             text("cluster-config-file", "nodes.conf", IMMUTABLE),
-            integer("cluster-node-timeout", 15000, 0, LONG_MAX, NO_EFFECT),
+            integer("cluster-node-timeout", 15000, 0, LONG_MAX),
             integer("cluster-port", 0, 0, 65535, IMMUTABLE),
             integer("cluster-replica-validity-factor", 10, 0, INT_MAX, NO_EFFECT)
                     .alias("cluster-slave-validity-factor"),
             integer("cluster-migration-barrier", 1, 0, INT_MAX, NO_EFFECT),
-            yesNo("cluster-allow-replica-migration", true, NO_EFFECT),
-            yesNo("cluster-require-full-coverage", true, NO_EFFECT),
-            yesNo("cluster-replica-no-failover", false, NO_EFFECT).alias("cluster-slave-no-failover"),
-            yesNo("cluster-allow-reads-when-down", false, NO_EFFECT),
-            yesNo("cluster-allow-pubsubshard-when-down", true, NO_EFFECT),
-            memory("cluster-link-sendbuf-limit", 0, true, 0, ULLONG_MAX, NO_EFFECT),
+            yesNo("cluster-allow-replica-migration", true),
+            yesNo("cluster-require-full-coverage", true),
+            yesNo("cluster-replica-no-failover", false).alias("cluster-slave-no-failover"),
+            yesNo("cluster-allow-reads-when-down", false),
+            yesNo("cluster-allow-pubsubshard-when-down", true),
+            memory("cluster-link-sendbuf-limit", 0, true, 0, ULLONG_MAX),
             optionalText("cluster-announce-ip"),
             special("cluster-announce-hostname", new PlainSyntax.Text(true, Directives::badHostname), ""),
             integer("cluster-announce-port", 0, 0, 65535),
             integer("cluster-announce-tls-port", 0, 0, 65535),
             integer("cluster-announce-bus-port", 0, 0, 65535),
-            choice("cluster-preferred-endpoint-type", "ip", List.of("ip", "hostname", "unknown-endpoint"), NO_EFFECT));
+            choice("cluster-preferred-endpoint-type", "ip", List.of("ip", "hostname", "unknown-endpoint")));
 
     /** All directives, in the order that {@code CONFIG GET *} returns them. */
     public static final List<Directive> ALL =

@@ -18,4 +18,7 @@ public final class ControlState {
 
     /** Supplies the quorum fields of INFO replication. */
     public Supplier<Map<String, String>> info = Map::of;
+
+    /** Supplies the fields of INFO cluster that follow {@code cluster_enabled}. */
+    public Supplier<Map<String, Object>> clusterInfo = Map::of;
 }

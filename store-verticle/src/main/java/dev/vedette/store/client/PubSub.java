@@ -97,6 +97,18 @@ public final class PubSub {
         confirm(session, kind, kind.off, channel);
     }
 
+    /** Unsubscribes a client that has not asked for it, and notifies the client. */
+    public void endSubscription(Session session, Kind kind, byte[] channel) {
+        forget(session, kind, new ByteKey(channel));
+        encoded.clear();
+        encoded.array(3);
+        encoded.bulk(kind.off);
+        encoded.bulk(channel);
+        encoded.integer(countShown(session, kind));
+        session.replies().message(encoded.toBytes(), 0, encoded.length());
+        session.push();
+    }
+
     /**
      * Removes all the client's subscriptions of the kind and confirms each. If there are none, sends one confirmation
      * with a null channel.

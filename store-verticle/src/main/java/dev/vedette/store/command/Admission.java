@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a client's command may run now, and replies with the error if it may not. Applies Redis's checks in
- * Redis's order: existence, arity, authentication, ACL, the {@link CommandChecks}, and pauses.
+ * Redis's order: existence, arity, authentication, ACL, {@link Routing}, the {@link CommandChecks}, and pauses.
  */
 final class Admission {
 
@@ -25,6 +25,10 @@ final class Admission {
     private final AccessControl accessControl;
     private final CommandChecks checks;
     private long attackLoggedMillis;
+
+    /** Null outside cluster mode. */
+    @Nullable
+    Routing routing;
 
     Admission(
             Instance instance,
@@ -87,6 +91,13 @@ final class Admission {
             checks.evictForMaster();
         } else {
             refusal = accessControl.refusal(session, command, args, false);
+            if (refusal == null && routing != null) {
+                String elsewhere = routing.refusal(session, command, args, anyFlags);
+                if (elsewhere != null) {
+                    reject(session, command, elsewhere, true);
+                    return false;
+                }
+            }
             if (refusal == null) {
                 refusal = checks.refusal(session, command, commandBytes, anyFlags, commonFlags);
             }
@@ -122,15 +133,18 @@ final class Admission {
     }
 
     private void reject(Session session, @Nullable Command command, String error) {
+        reject(session, command, error, error.startsWith(Errors.REDIRECT));
+    }
+
+    /** @param routed whether the client acts on the error's code, which EXEC must then not replace */
+    private void reject(Session session, @Nullable Command command, String error, boolean routed) {
         String reply = error;
         if (command != null) {
             command.stats.rejected++;
         }
         if (command != null && command.name().equals("exec")) {
             clients.watches.endTransaction(session);
-            reply = error.startsWith(Errors.REDIRECT)
-                    ? error
-                    : "EXECABORT Transaction discarded because of: " + Errors.withoutCode(error);
+            reply = routed ? error : "EXECABORT Transaction discarded because of: " + Errors.withoutCode(error);
         } else if (session.transaction != null) {
             session.transaction.abort();
         }

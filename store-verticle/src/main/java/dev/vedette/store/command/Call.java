@@ -214,6 +214,10 @@ public final class Call extends Request {
         return propagation;
     }
 
+    public boolean inClusterMode() {
+        return dataset.keyspace.isBySlot();
+    }
+
     /** Returns whether this server is a replica. */
     public boolean onReplica() {
         return dataset.replication.isReplica();

@@ -63,7 +63,7 @@ public final class CommandChecks {
 
     /** Returns whether the command runs immediately inside MULTI instead of being queued. */
     static boolean runsInsideMulti(Command command) {
-        return switch (command.name()) {
+        return switch (command.fullName()) {
             case "exec", "discard", "multi", "watch", "quit", "reset" -> true;
             default -> false;
         };
@@ -229,7 +229,7 @@ public final class CommandChecks {
     }
 
     private static boolean allowedInPubSub(Command command) {
-        return switch (command.name()) {
+        return switch (command.fullName()) {
             case "ping",
                     "subscribe",
                     "psubscribe",

@@ -93,6 +93,16 @@ public final class Dispatcher {
         return checks;
     }
 
+    /** Turns on the routing of cluster mode. */
+    public void setRouting(Routing routing) {
+        admission.routing = routing;
+    }
+
+    /** Returns null outside cluster mode. */
+    public @Nullable Routing routing() {
+        return admission.routing;
+    }
+
     public Scripts scripts() {
         return scripts;
     }
@@ -111,9 +121,17 @@ public final class Dispatcher {
     /** Like the overload above, for a caller that already has the result of {@link CommandTable#find}. */
     public boolean dispatch(
             Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
-        if (!session.options.skipNextReply) {
-            return checkAndRun(session, found, args, encoded, from, length);
+        boolean done = session.options.skipNextReply
+                ? runMuted(session, found, args, encoded, from, length)
+                : checkAndRun(session, found, args, encoded, from, length);
+        if (session.options.askingCommands > 0 && done && !session.inTransaction()) {
+            session.options.askingCommands--;
         }
+        return done;
+    }
+
+    private boolean runMuted(
+            Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
         session.options.skipNextReply = false;
         session.replies().setMuted(true);
         boolean done = checkAndRun(session, found, args, encoded, from, length);

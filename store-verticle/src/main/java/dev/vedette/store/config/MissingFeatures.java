@@ -15,21 +15,12 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class MissingFeatures {
 
-    /**
-     * One unsupported setting.
-     *
-     * @param fatal whether ignoring the setting would risk data loss or weaken security
-     * @param text a description of the setting and the remedy
-     */
-    public record Finding(boolean fatal, String text) {}
+    /** One unsupported setting, described with its remedy. */
+    public record Finding(String text) {}
 
     private static final String NO_AFFINITY =
             "CPU affinity is not supported: start the server with taskset, or set CPUAffinity= in its systemd unit";
     private static final String NO_MPTCP = "Multipath TCP is not supported: connections use plain TCP";
-
-    /** Directives that prevent startup, because ignoring them would risk data loss or weaken security. */
-    private static final Map<String, String> FATAL =
-            inOrder("cluster-enabled", "cluster mode is not supported: use replicas and sentinels instead");
 
     /**
      * Directives that cause a warning when set to a non-default value, each with the actual behavior and the remedy.
@@ -70,43 +61,36 @@ public final class MissingFeatures {
         return texts;
     }
 
-    /** Returns the unsupported settings in the configuration, fatal ones first. */
+    /** Returns the unsupported settings in the configuration. */
     public static List<Finding> in(ServerConfig config) {
         List<Finding> findings = new ArrayList<>();
-        FATAL.forEach((name, instead) -> check(config, name, instead, true, findings));
-        WARNINGS.forEach((name, instead) -> check(config, name, instead, false, findings));
+        WARNINGS.forEach((name, instead) -> check(config, name, instead, findings));
         for (ConfigLine line : config.moduleLines()) {
             if (!line.words().getFirst().equals("loadmodule")) {
                 continue; // a setting of a module
             }
-            findings.add(new Finding(
-                    false,
-                    "Module " + line.words().get(1)
-                            + " was not loaded because modules are not supported. Its commands are"
-                            + " unavailable; its data is kept, saved and replicated unchanged"));
+            findings.add(new Finding("Module " + line.words().get(1)
+                    + " was not loaded because modules are not supported. Its commands are"
+                    + " unavailable; its data is kept, saved and replicated unchanged"));
         }
         for (String name : List.of("shutdown-on-sigterm", "shutdown-on-sigint")) {
             if (config.getString(name).contains("failover")) {
-                findings.add(new Finding(
-                        false,
-                        name + " includes failover, which as in Valkey applies only to cluster mode:"
-                                + " run SENTINEL FAILOVER before stopping a master"));
+                findings.add(new Finding(name + " includes failover, which is not supported:"
+                        + " run SENTINEL FAILOVER or CLUSTER FAILOVER before stopping a master"));
             }
         }
         Path directory = config.getPath("appenddirname");
         if (!config.getBool("appendonly") && hasFiles(directory)) {
-            findings.add(new Finding(
-                    false,
-                    "The append-only file in " + directory
-                            + " was not loaded because appendonly is no. To load it, start with appendonly yes"));
+            findings.add(new Finding("The append-only file in " + directory
+                    + " was not loaded because appendonly is no. To load it, start with appendonly yes"));
         }
         return findings;
     }
 
-    private static void check(ServerConfig config, String name, String instead, boolean fatal, List<Finding> findings) {
+    private static void check(ServerConfig config, String name, String instead, List<Finding> findings) {
         String text = describeIfSet(config, name, instead);
         if (text != null) {
-            findings.add(new Finding(fatal, text));
+            findings.add(new Finding(text));
         }
     }
 
@@ -117,10 +101,8 @@ public final class MissingFeatures {
                 : name + " is " + value + ", but " + instead;
     }
 
-    /** Makes CONFIG SET reject the fatal settings and log a warning for the others. */
+    /** Makes CONFIG SET log a warning for each unsupported setting. */
     public static void watch(ServerConfig config, System.Logger log) {
-        FATAL.forEach((name, instead) ->
-                config.onChange(changed -> describeIfSet(changed, name, instead) == null ? null : instead, name));
         WARNINGS.forEach((name, instead) -> config.onChange(
                 changed -> {
                     String text = describeIfSet(changed, name, instead);

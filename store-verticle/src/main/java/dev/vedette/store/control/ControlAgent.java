@@ -134,6 +134,16 @@ public final class ControlAgent {
         config.onChange(changed -> directiveChanged(), "write-quorum");
         config.onChange(
                 changed -> {
+                    updateEndpoint();
+                    return null;
+                },
+                "cluster-announce-ip",
+                "cluster-announce-hostname",
+                "cluster-announce-port",
+                "cluster-announce-tls-port",
+                "cluster-announce-bus-port");
+        config.onChange(
+                changed -> {
                     if (map() != null) {
                         file.save();
                     }
@@ -213,17 +223,28 @@ public final class ControlAgent {
         });
     }
 
-    /** Makes this cluster-mode node a master that knows no other node. Call between scripts. */
+    /** Writes the state file. {@code done} receives null once it is fsynced, or else the error. */
+    public void save(Consumer<@Nullable String> done) {
+        file.save(done);
+    }
+
+    /**
+     * Makes this cluster-mode node a master that knows no other node. Call between scripts.
+     *
+     * @param newNodeId whether to change the id and restart the epochs, as CLUSTER RESET HARD does
+     */
     public void becomeLone(boolean newNodeId) {
         if (newNodeId) {
             driver.rename(ReplicationState.newReplid());
         }
+        ClusterMap former = map();
         adopt(ClusterMap.ofLoneNode(
                 ReplicationState.newReplid(),
                 ReplicationState.newReplid(),
                 driver.wantedQuorum(),
                 state().self(),
-                state().endpoint()));
+                state().endpoint(),
+                newNodeId || former == null ? 1 : former.currentEpoch()));
     }
 
     /** Returns whether this is a cluster-mode node without voters. */

@@ -16,12 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The crash-safe file with the node's id and newest map. Writes run one at a time on a worker, and are coalesced. */
 final class StateFile {
 
     static final int FORMAT = 1;
+    private static final Pattern REDIS_NODE_LINE = Pattern.compile("\\s*\\p{XDigit}{40} \\S*:\\d+");
     private static final long RETRY_MILLIS = 1000;
 
     /**
@@ -71,7 +73,13 @@ final class StateFile {
             if (bytes.length == 0 && config.getBool("cluster-enabled")) {
                 return null; // as in Redis, an empty cluster-config-file means a new node
             }
-            Contents contents = MapJson.read(new String(bytes, StandardCharsets.UTF_8), Contents.class);
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            if (REDIS_NODE_LINE.matcher(text).lookingAt()) {
+                throw FatalConfigException.logged(
+                        path + " was written by Redis or Valkey, whose clusters this server cannot"
+                                + " join. Set cluster-config-file to a new file, create a cluster and import the keys. Exiting.");
+            }
+            Contents contents = MapJson.read(text, Contents.class);
             ClusterMap map = contents.map();
             if (contents.format() != FORMAT) {
                 reason = "unknown format " + contents.format();

@@ -15,6 +15,9 @@ public final class ClientOptions {
     public boolean followsRedirects;
     /** READONLY: a replica serves the client's reads instead of redirecting them. */
     public boolean readsFromReplica;
+
+    /** ASKING: for how many more commands, including the current one, the client may use an importing slot. */
+    public int askingCommands;
     /** CLIENT IMPORT-SOURCE: in import mode, the client sees expired keys. */
     public boolean importSource;
     /** CLIENT REPLY OFF: only out-of-band messages are sent. */

@@ -31,6 +31,10 @@ public final class Session {
 
     public Kind kind = Kind.NORMAL;
     public int database;
+
+    /** In cluster mode, the hash slot of the current command's keys, or -1 if it has none. */
+    public int slot = -1;
+
     public boolean authenticated;
     /** The authenticated user. Null means unrestricted access, as for this node's master and internal sessions. */
     public @Nullable User account;

@@ -20,9 +20,6 @@ class CommandDocumentTest {
 
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "commands.md");
 
-    /** These commands are declared for ACL rules and tools, but only reply with an error. */
-    private static final String UNSUPPORTED_GROUP = "cluster";
-
     @Test
     void theDocumentIsTrue() throws IOException {
         String text = text();
@@ -35,10 +32,7 @@ class CommandDocumentTest {
     private static String text() {
         Map<String, List<Command>> groups = new TreeMap<>();
         for (Command command : new MemoryServer().store.commands.all()) {
-            if (!command.group().equals(UNSUPPORTED_GROUP)) {
-                groups.computeIfAbsent(command.group(), group -> new ArrayList<>())
-                        .add(command);
-            }
+            groups.computeIfAbsent(command.group(), group -> new ArrayList<>()).add(command);
         }
         StringBuilder text = new StringBuilder(
                 """
@@ -47,8 +41,8 @@ class CommandDocumentTest {
                 A server supports these %d commands. They behave as in Redis or Valkey, apart from the [differences](differences.md).
                 `CommandDocumentTest` generates this page from the command declarations.
 
-                There is no cluster mode: CLUSTER, ASKING, READONLY and READWRITE reply
-                `ERR This instance has cluster support disabled`. Any other unlisted command replies `ERR unknown command`.
+                The commands of the cluster group need [cluster mode](../operating/cluster.md).
+                An unlisted command replies `ERR unknown command`.
                 """.formatted(groups.values().stream().mapToInt(List::size).sum()));
         groups.forEach((group, commands) -> {
             text.append("\n## ").append(group).append("\n\n| command | summary | flags |\n|---|---|---|\n");

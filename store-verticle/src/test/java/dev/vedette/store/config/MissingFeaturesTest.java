@@ -16,8 +16,8 @@ class MissingFeaturesTest {
 
     private List<String> findings(String... lines) throws Exception {
         return MissingFeatures.in(ServerConfig.of(folder, lines)).stream()
-                .map(finding -> (finding.fatal() ? "fatal " : "")
-                        + finding.text().split(" ", 4)[0] + " " + finding.text().split(" ", 4)[1])
+                .map(finding ->
+                        finding.text().split(" ", 4)[0] + " " + finding.text().split(" ", 4)[1])
                 .toList();
     }
 
@@ -27,8 +27,8 @@ class MissingFeaturesTest {
     }
 
     @Test
-    void whatWouldCostDataOrProtectionIsFatal() throws Exception {
-        assertEquals(List.of("fatal cluster-enabled is"), findings("cluster-enabled yes"));
+    void clusterModeIsSupported() throws Exception {
+        assertEquals(List.of(), findings("cluster-enabled yes"));
     }
 
     @Test

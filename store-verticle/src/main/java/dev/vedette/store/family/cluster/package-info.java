@@ -1,6 +1,6 @@
 /**
- * Commands that clients and tools use to detect cluster mode and modules. Neither is supported, so the commands reply
- * like a redis-server that runs without them.
+ * The commands of cluster mode, which build on {@link dev.vedette.store.cluster}, and MODULE, which replies like a
+ * redis-server without modules.
  *
  * <p>Input: a {@link dev.vedette.store.command.Call}. Output: one reply. Runs on the store verticle's event loop.
  */

@@ -130,6 +130,8 @@ public final class ConnectionCommands {
         }
         if (number != (int) number) {
             call.fail("ERR value is out of range, value must between -2147483648 and 2147483647");
+        } else if (number != 0 && call.inClusterMode()) {
+            call.fail("ERR SELECT is not allowed in cluster mode");
         } else if (number < 0 || number >= call.keyspace().databaseCount()) {
             call.fail("ERR DB index is out of range");
         } else {
@@ -166,6 +168,7 @@ public final class ConnectionCommands {
         session.options.noEvict = false;
         session.options.noTouch = false;
         session.options.readsFromReplica = false;
+        session.options.askingCommands = 0;
         session.options.importSource = false;
         call.out().simple("RESET");
     }
@@ -213,7 +216,7 @@ public final class ConnectionCommands {
         out.bulk("id");
         out.integer(call.session().id());
         out.bulk("mode");
-        out.bulk("standalone");
+        out.bulk(call.inClusterMode() ? "cluster" : "standalone");
         out.bulk("role");
         out.bulk(call.onReplica() ? "replica" : "master");
         out.bulk("modules");

@@ -248,6 +248,10 @@ public final class KeyCommands {
     }
 
     private static void move(Call call) {
+        if (call.inClusterMode()) {
+            call.fail("ERR MOVE is not allowed in cluster mode");
+            return;
+        }
         Database target = databaseArg(call, 2);
         if (target == null) {
             return;
@@ -288,6 +292,10 @@ public final class KeyCommands {
             if (args.is(i, "replace")) {
                 replace = true;
             } else if (args.is(i, "db") && i + 1 < args.count()) {
+                if (call.inClusterMode() && args.isInteger(i + 1) && args.integer(i + 1) != 0) {
+                    call.fail("ERR Copying to another database is not allowed in cluster mode");
+                    return;
+                }
                 target = databaseArg(call, ++i);
                 if (target == null) {
                     return;

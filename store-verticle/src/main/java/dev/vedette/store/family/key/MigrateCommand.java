@@ -210,7 +210,8 @@ public final class MigrateCommand {
     private static List<byte[]> restore(Call call, byte[] key, Object entry, byte[] payload, boolean replace) {
         long expireAt = Entries.expireAt(entry);
         long left = expireAt < 0 ? 0 : Math.max(1, expireAt - call.nowMillis());
-        List<byte[]> words = new ArrayList<>(List.of(ascii("RESTORE"), key, ascii(Long.toString(left)), payload));
+        String name = call.inClusterMode() ? "RESTORE-ASKING" : "RESTORE";
+        List<byte[]> words = new ArrayList<>(List.of(ascii(name), key, ascii(Long.toString(left)), payload));
         if (replace) {
             words.add(ascii("REPLACE"));
         }

@@ -20,6 +20,7 @@ import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.HashSlot;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.value.ListValue;
@@ -125,9 +126,11 @@ public final class SortCommands {
                 sorting.storeArg = ++i;
             } else if (args.is(i, "by") && left >= 1) {
                 sorting.by(args.bytes(++i));
+                refuseOtherSlots(call, new SortPattern(args.bytes(i)), "BY");
                 refuseHiddenKeys(call, !sorting.unsorted, "BY");
             } else if (args.is(i, "get") && left >= 1) {
                 sorting.gets.add(new SortPattern(args.bytes(++i)));
+                refuseOtherSlots(call, sorting.gets.getLast(), "GET");
                 refuseHiddenKeys(call, true, "GET");
             } else {
                 call.fail(Errors.SYNTAX);
@@ -141,8 +144,15 @@ public final class SortCommands {
      * expands to.
      */
     private static void refuseHiddenKeys(Call call, boolean readsKeys, String option) {
-        if (readsKeys && !call.mayReadAllKeys()) {
+        if (readsKeys && !call.failed() && !call.mayReadAllKeys()) {
             call.fail("ERR " + option + " option of SORT denied due to insufficient ACL permissions.");
+        }
+    }
+
+    private static void refuseOtherSlots(Call call, SortPattern pattern, String option) {
+        if (call.inClusterMode() && !pattern.staysInSlot(HashSlot.of(call.bytes(1)))) {
+            call.fail("ERR " + option + " option of SORT denied in Cluster mode when keys formed by the pattern may be"
+                    + " in different slots.");
         }
     }
 

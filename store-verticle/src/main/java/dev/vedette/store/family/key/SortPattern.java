@@ -2,6 +2,7 @@ package dev.vedette.store.family.key;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.HashSlot;
 import dev.vedette.store.keyspace.value.HashValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -35,6 +36,13 @@ final class SortPattern {
     /** Returns true if the pattern has no {@code *} and so refers to no key. */
     boolean isConstant() {
         return constant;
+    }
+
+    /** Returns true if the pattern refers to no key, or has a hash tag for this slot in front of the element. */
+    boolean staysInSlot(int slot) {
+        String text = new String(prefix, StandardCharsets.ISO_8859_1);
+        int open = text.indexOf('{');
+        return constant || open >= 0 && text.indexOf('}', open) > open + 1 && HashSlot.of(prefix) == slot;
     }
 
     /** Returns the value that the pattern refers to for an element, or null if it is missing or has the wrong type. */

@@ -155,7 +155,10 @@ public final class PersistenceCommands {
         if (conflicting || abort && !options.isEmpty()) {
             call.fail(Errors.SYNTAX);
         } else if (options.contains(Shutdown.Option.FAILOVER)) {
-            call.fail("ERR SHUTDOWN FAILOVER is only supported in cluster mode.");
+            call.fail(
+                    call.inClusterMode()
+                            ? "ERR SHUTDOWN FAILOVER is not supported; run CLUSTER FAILOVER on a replica first."
+                            : "ERR SHUTDOWN FAILOVER is only supported in cluster mode.");
         } else if (scripts.isBusy() && !options.contains(Shutdown.Option.NOSAVE)) {
             call.fail(scripts.busyError());
         } else if (!abort) {

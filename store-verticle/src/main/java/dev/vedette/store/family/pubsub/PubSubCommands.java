@@ -15,6 +15,7 @@ import static dev.vedette.store.command.Command.command;
 import dev.vedette.commands.Args;
 import dev.vedette.store.client.PubSub;
 import dev.vedette.store.client.PubSub.Kind;
+import dev.vedette.store.cluster.MessageRelay;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
@@ -23,14 +24,19 @@ import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.syntax.Glob;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Pub/Sub commands: SUBSCRIBE, PUBLISH, PUBSUB and their pattern and shard variants. */
 public final class PubSubCommands {
 
     private final PubSub pubSub;
+    private final @Nullable MessageRelay relay;
 
-    public PubSubCommands(PubSub pubSub) {
+    /** @param relay null outside cluster mode, where the change stream carries messages to the replicas */
+    public PubSubCommands(PubSub pubSub, @Nullable MessageRelay relay) {
+        this.relay = relay;
         this.pubSub = pubSub;
     }
 
@@ -196,14 +202,26 @@ public final class PubSubCommands {
 
     private void publish(Call call) {
         if (!isHello(call.args())) {
-            call.propagation().force();
+            sendToOtherServers(call, false);
         }
         call.out().integer(pubSub.publish(call.bytes(1), call.bytes(2)));
     }
 
     private void publishShard(Call call) {
-        call.propagation().force();
+        sendToOtherServers(call, true);
         call.out().integer(pubSub.publishShard(call.bytes(1), call.bytes(2)));
+    }
+
+    private void sendToOtherServers(Call call, boolean sharded) {
+        if (relay == null) {
+            call.propagation().force();
+        } else if (!call.fromMaster()) {
+            relay.publish(
+                    Objects.requireNonNullElse(call.session().caller, call.session()),
+                    sharded,
+                    call.bytes(1),
+                    call.bytes(2));
+        }
     }
 
     private void listChannels(Call call, Kind kind) {

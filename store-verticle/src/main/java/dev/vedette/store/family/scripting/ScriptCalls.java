@@ -6,6 +6,7 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.command.Routing;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.session.Connection;
@@ -105,6 +106,14 @@ final class ScriptCalls {
         }
         if (run.readOnly && (command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE))) {
             return "ERR Write commands are not allowed from read-only scripts.";
+        }
+        Routing routing = fromMaster ? null : dispatcher.routing();
+        if (routing != null) {
+            boolean crossSlot = run.script.flags() == null || run.script.has(ScriptFlag.ALLOW_CROSS_SLOT_KEYS);
+            String elsewhere = routing.scriptRefusal(run.caller, command, args, crossSlot);
+            if (elsewhere != null) {
+                return elsewhere;
+            }
         }
         // After its first write, a script must be able to finish, or it would not be atomic.
         if (fromMaster || run.wrote) {

@@ -436,6 +436,9 @@ public final class Scripting implements Scripts {
         if (flags == null) {
             return by.checks().isStale() ? Errors.MASTERDOWN : null;
         }
+        if (flags.contains(ScriptFlag.NO_CLUSTER) && call.inClusterMode()) {
+            return "ERR Can not run script on cluster, 'no-cluster' flag is set.";
+        }
         if (by.checks().isStale() && !flags.contains(ScriptFlag.ALLOW_STALE)) {
             return "MASTERDOWN Link with MASTER is down, replica-serve-stale-data is set to 'no' and 'allow-stale' flag"
                     + " is not set on the script.";

@@ -135,6 +135,13 @@ public final class DebugCommands {
         sub("panic", 2, any, call -> crash("DEBUG PANIC"));
         sub("assert", 2, any, call -> crash("DEBUG ASSERT"));
         sub("segfault", 2, any, call -> crash("crashed by signal: 11, DEBUG SEGFAULT"));
+        // Redis's cluster tests turn this filter off before they begin. There are no gossip packets to filter.
+        sub("drop-cluster-packet-filter", 3, 3, call -> {
+            call.integerArg(2, -1, -1, "ERR Nodes exchange no gossip packets; only -1 (no filter) is accepted");
+            if (!call.failed()) {
+                call.out().ok();
+            }
+        });
         sub("populate", 3, 5, this::populate);
         sub("protocol", 3, 3, DebugCommands::protocol);
         sub("quicklist", 3, 4, this::quicklist);

@@ -114,7 +114,11 @@ public final class HotKeysCommands {
                     seconds = call.integerArg(i + 1, 1, SECONDS_MAX, "ERR DURATION must be between 1 and 1000000");
                 case "sample" ->
                     ratio = call.integerArg(i + 1, 1, Integer.MAX_VALUE, "ERR SAMPLE ratio must be positive");
-                case "slots" -> call.fail("ERR SLOTS parameter cannot be used in non-cluster mode");
+                case "slots" ->
+                    call.fail(
+                            call.inClusterMode()
+                                    ? "ERR The SLOTS parameter is not supported"
+                                    : "ERR SLOTS parameter cannot be used in non-cluster mode");
                 default -> call.fail(Errors.SYNTAX);
             }
         }

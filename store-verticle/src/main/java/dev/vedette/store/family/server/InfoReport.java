@@ -100,7 +100,7 @@ final class InfoReport {
         section("commandstats", "Commandstats", this::commandStats);
         section("errorstats", "Errorstats", this::errorStats);
         section("latencystats", "Latencystats", this::latencyStats);
-        section("cluster", "Cluster", () -> field("cluster_enabled", 0));
+        section("cluster", "Cluster", this::cluster);
         section("keyspace", "Keyspace", this::keyspace);
         return out.toString();
     }
@@ -153,7 +153,7 @@ final class InfoReport {
         field("redis_git_sha1", "00000000");
         field("redis_git_dirty", 0);
         field("redis_build_id", Platform.buildId(facts.vedetteVersion()));
-        field("redis_mode", config.isSentinel() ? "sentinel" : "standalone");
+        field("redis_mode", config.isSentinel() ? "sentinel" : dataset.keyspace.isBySlot() ? "cluster" : "standalone");
         field("os", Platform.OS);
         field("arch_bits", 64);
         field("monotonic_clock", "POSIX clock_gettime");
@@ -643,6 +643,11 @@ final class InfoReport {
         return name.replace('#', '_').replace(':', '_').replace('\n', '_').replace('\r', '_');
     }
 
+    private void cluster() {
+        field("cluster_enabled", dataset.keyspace.isBySlot() ? 1 : 0);
+        dataset.control.clusterInfo.get().forEach((name, value) -> field(name, value.toString()));
+    }
+
     // ------------------------------------------------------------------ keyspace
 
     private static final int TTL_SAMPLES = 24;
@@ -650,10 +655,10 @@ final class InfoReport {
     private void keyspace() {
         for (int i = 0; i < dataset.keyspace.databaseCount(); i++) {
             Database database = dataset.keyspace.database(i);
-            if (database.size() > 0) {
+            if (database.visibleSize() > 0) {
                 out.append("db").append(i);
-                out.append(":keys=").append(database.size());
-                out.append(",expires=").append(database.ttlCount());
+                out.append(":keys=").append(database.visibleSize());
+                out.append(",expires=").append(database.visibleTtlCount());
                 out.append(",avg_ttl=").append(averageTtlMillis(database));
                 out.append(",subexpiry=").append(database.fieldTtlKeyCount());
                 out.append("\r\n");

@@ -140,6 +140,10 @@ public final class ServerCommands {
     }
 
     private void swapDb(Call call) {
+        if (call.inClusterMode()) {
+            call.fail("ERR SWAPDB is not allowed in cluster mode");
+            return;
+        }
         int a = databaseArg(call, 1, "ERR invalid first DB index");
         int b = call.failed() ? 0 : databaseArg(call, 2, "ERR invalid second DB index");
         if (call.failed()) {

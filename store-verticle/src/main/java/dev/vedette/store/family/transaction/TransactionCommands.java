@@ -12,11 +12,14 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.appendonly.AppendOnlyState;
 import dev.vedette.store.client.Watches;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.session.DeferredExec;
+import dev.vedette.store.session.Replies;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.session.Transaction;
 import java.util.List;
@@ -114,12 +117,21 @@ public final class TransactionCommands {
             return;
         }
         watches.unwatch(session);
-        call.out().array(transaction.queued().size());
+        Replies out = call.out();
+        int start = out.length();
+        long taken = out.takenBytes();
+        out.array(transaction.queued().size());
         aofState.inTransaction = true;
         for (Args args : transaction.queued()) {
             call.dispatcher().runner().executeQueued(session, args);
         }
         aofState.inTransaction = false;
+        if (session.waiting instanceof DeferredExec wait
+                && (transaction.anyFlags() & CommandFlag.WRITE.bit()) == 0
+                && out.takenBytes() == taken
+                && out.lent().isEmpty()) {
+            wait.holdExecReply(out, start);
+        }
         watches.endTransaction(session);
     }
 

@@ -29,7 +29,7 @@ class CommandTableRedisIT {
             List.of("since", "group", "doc_flags", "deprecated_since", "history", "arguments");
 
     /** Commands that no other server has. */
-    private static final Set<String> OWN = Set.of("control");
+    private static final Set<String> OWN = Set.of("control", "cluster|relay");
 
     private static final Pattern NEWER_ARGUMENT = Pattern.compile("since, (7\\.[24]|[89]\\.)");
 
@@ -91,7 +91,7 @@ class CommandTableRedisIT {
         for (Command each : all) {
             Map<String, String> theirs = pairs(redis.command("COMMAND", "DOCS", each.fullName()));
             if (theirs.isEmpty()) {
-                if (!NewerServersTest.isNewer(each)) {
+                if (!NewerServersTest.isNewer(each) && !OWN.contains(each.fullName())) {
                     differences.put(each.fullName(), "Redis has no such command");
                 }
                 continue;
