@@ -111,7 +111,7 @@ public final class User {
     // ------------------------------------------------------------------ permission checks
 
     /** Returns true if the user is enabled and the password is accepted. */
-    boolean acceptsPassword(byte[] password) {
+    public boolean acceptsPassword(byte[] password) {
         if (!enabled) {
             return false;
         }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -38,6 +39,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
 
     private static final long TIMEOUT_MS = 1_000;
     private static final long SNAPSHOT_TIMEOUT_MS = 5_000;
+    private static final long RETRY_SNAPSHOT_MS = 100;
 
     /** Sends a request from any thread, and returns the payload of its reply. */
     interface Sender {
@@ -48,6 +50,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     private final Map<RaftPeerId, Voter> peers = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<Buffer>> inFlight = new ConcurrentHashMap<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean open;
 
     CarrierRpc(Sender sender) {
@@ -99,7 +102,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
         } catch (IOException failure) {
             // Ratis retries a snapshot without a delay, and would spin while the voter is down.
             try {
-                Thread.sleep(100);
+                var _ = closed.await(RETRY_SNAPSHOT_MS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }
@@ -144,6 +147,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     @Override
     public void close() {
         open = false;
+        closed.countDown();
         inFlight.values().forEach(reply -> reply.cancel(false));
     }
 

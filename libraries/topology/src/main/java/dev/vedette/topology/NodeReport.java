@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param blockedMs for how long it has been unable to commit as the master, or 0
  * @param founding the founding that it has accepted, if any
  * @param proposals the changes that it wants; it repeats each until a map shows the outcome
+ * @param stale true for a cluster-mode replica that has not synchronized with its shard, or that lost its master link
+ *     longer ago than {@code cluster-replica-validity-factor} allows
  */
 public record NodeReport(
         long sequence,
@@ -37,10 +39,51 @@ public record NodeReport(
         boolean loading,
         long blockedMs,
         @Nullable Founding founding,
-        List<MapChange> proposals) {
+        List<MapChange> proposals,
+        boolean stale) {
 
     public NodeReport {
         proposals = List.copyOf(proposals);
+    }
+
+    /** Creates the report of a node that is not stale. */
+    public NodeReport(
+            long sequence,
+            String nodeId,
+            String startId,
+            String copyId,
+            Endpoint endpoint,
+            WriteQuorum wantedQuorum,
+            boolean serving,
+            String clusterId,
+            long mapVersion,
+            long fence,
+            long leadingEpoch,
+            long offset,
+            int priority,
+            boolean loading,
+            long blockedMs,
+            @Nullable Founding founding,
+            List<MapChange> proposals) {
+        this(
+                sequence,
+                nodeId,
+                startId,
+                copyId,
+                endpoint,
+                wantedQuorum,
+                serving,
+                clusterId,
+                mapVersion,
+                fence,
+                leadingEpoch,
+                offset,
+                priority,
+                loading,
+                blockedMs,
+                founding,
+                proposals,
+                false);
     }
 
     public Copy copy() {

@@ -8,6 +8,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the sockets of control connections, with TLS if it is configured. */
@@ -18,7 +19,7 @@ public final class Dialer {
 
     private final Vertx vertx;
     private final NetClient client;
-    private final @Nullable Encryption encryption;
+    private final Supplier<@Nullable Encryption> encryption;
 
     /**
      * Creates the TCP client without opening a connection.
@@ -26,6 +27,11 @@ public final class Dialer {
      * @param encryption the TLS setup for all connections, or null for plain TCP
      */
     public Dialer(Vertx vertx, Optional<String> bindSourceAddress, @Nullable Encryption encryption) {
+        this(vertx, bindSourceAddress, () -> encryption);
+    }
+
+    /** Creates a dialer whose TLS setup can change, and is looked up for each connection. */
+    public Dialer(Vertx vertx, Optional<String> bindSourceAddress, Supplier<@Nullable Encryption> encryption) {
         NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
         bindSourceAddress.ifPresent(options::setLocalAddress);
         this.vertx = vertx;
@@ -39,7 +45,7 @@ public final class Dialer {
 
     Future<NetSocket> connect(HostPort to) {
         return HostNames.connect(client, to.host(), to.port())
-                .compose(opened -> Encryption.secure(encryption, opened, to.host()));
+                .compose(opened -> Encryption.secure(encryption.get(), opened, to.host()));
     }
 
     /** Closes the client and all its connections. */

@@ -11,6 +11,8 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,8 @@ public final class NodeLink {
     private @Nullable String error;
     private @Nullable String refusal;
     private @Nullable ClusterMap wanted;
+    private LongSupplier pollMs = () -> POLL_MS;
+    private BiFunction<NodeReport, ClusterMap, List<String>> delivery = (last, map) -> List.of("PUT", json(map));
     private boolean putting;
     private boolean closed;
 
@@ -65,6 +69,16 @@ public final class NodeLink {
         vertx.runOnContext(v -> poll());
     }
 
+    /** Shortens the time for which the node holds a poll, and so the time in which its silence is noticed. */
+    public void pollEvery(LongSupplier millis) {
+        pollMs = millis;
+    }
+
+    /** Replaces PUT with the arguments that the function returns for the node's last report and the new map. */
+    public void encodeMapsWith(BiFunction<NodeReport, ClusterMap, List<String>> arguments) {
+        delivery = arguments;
+    }
+
     /** Returns the newest report, or null if the last poll failed. */
     public @Nullable NodeReport report() {
         return report;
@@ -85,7 +99,7 @@ public final class NodeLink {
             return;
         }
         NodeReport last = report;
-        call("POLL", String.valueOf(last == null ? -1 : last.sequence()), String.valueOf(POLL_MS))
+        call("POLL", String.valueOf(last == null ? -1 : last.sequence()), String.valueOf(pollMs.getAsLong()))
                 .map(reply -> parse(reply, NodeReport.class))
                 .onSuccess(fresh -> {
                     refusal = error == null ? refusal : null;
@@ -128,17 +142,19 @@ public final class NodeLink {
             return;
         }
         putting = true;
-        call("PUT", json(map)).map(reply -> parse(reply, NodeReport.class)).onComplete(result -> {
-            refusal = result.cause() instanceof Refused refused ? refused.getMessage() : null;
-            if (result.succeeded()) {
-                received(result.result());
-            }
-            if (result.succeeded() && has(result.result(), map)) {
-                putAgain();
-            } else if (!closed) {
-                vertx.setTimer(REPEAT_PUT_MS, timer -> putAgain());
-            }
-        });
+        call(delivery.apply(last, map).toArray(String[]::new))
+                .map(reply -> parse(reply, NodeReport.class))
+                .onComplete(result -> {
+                    refusal = result.cause() instanceof Refused refused ? refused.getMessage() : null;
+                    if (result.succeeded()) {
+                        received(result.result());
+                    }
+                    if (result.succeeded() && has(result.result(), map)) {
+                        putAgain();
+                    } else if (!closed) {
+                        vertx.setTimer(REPEAT_PUT_MS, timer -> putAgain());
+                    }
+                });
     }
 
     private void putAgain() {

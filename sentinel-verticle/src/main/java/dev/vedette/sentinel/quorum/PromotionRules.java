@@ -13,21 +13,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the map with the nodes' reports: whether the master still leads, and which copies can replace it.
  *
- * @param reports one report for each reachable node
+ * @param reports one report for each reachable node of the shard
  */
-record PromotionRules(ClusterMap map, List<NodeReport> reports) {
+public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> reports) {
 
-    private Shard shard() {
-        return map.onlyShard();
+    /** Creates the rules for a replication group. */
+    PromotionRules(ClusterMap map, List<NodeReport> reports) {
+        this(map, map.onlyShard(), reports);
     }
 
-    boolean isRegistered(NodeReport report) {
+    public boolean isRegistered(NodeReport report) {
         Node node = map.nodes().get(report.nodeId());
         return node != null && node.startId().equals(report.startId());
     }
 
     /** Returns true for a replica that has every confirmed write. */
-    boolean isPromotable(NodeReport report) {
+    public boolean isPromotable(NodeReport report) {
         return !shard().ledBy(report.nodeId()) && isRegistered(report) && isComplete(report);
     }
 
@@ -41,8 +42,7 @@ record PromotionRules(ClusterMap map, List<NodeReport> reports) {
      * @param master the report from the master's address
      * @param epochAgeMs for how long this sentinel has known the shard's epoch
      */
-    @Nullable
-    String fault(NodeReport master, long epochAgeMs, long downAfterMs) {
+    public @Nullable String fault(NodeReport master, long epochAgeMs, long downAfterMs) {
         if (!shard().ledBy(master.nodeId())) {
             return "has been replaced by a server with another node id";
         }
@@ -69,8 +69,7 @@ record PromotionRules(ClusterMap map, List<NodeReport> reports) {
     }
 
     /** Returns the change that lets a master lead again after a restart that kept its copy, or null. */
-    @Nullable
-    MapChange resumption() {
+    public @Nullable MapChange resumption() {
         return reports.stream()
                 .filter(report -> shard().ledBy(report.nodeId())
                         && !report.asLeader().equals(shard().leader())
@@ -85,7 +84,7 @@ record PromotionRules(ClusterMap map, List<NodeReport> reports) {
      * Returns the promotion of a node. It also drops unavailable copies from the in-sync set, so that the new master
      * does not wait for them first.
      */
-    MapChange.Promote promotion(NodeReport chosen, boolean masterDown, boolean force) {
+    public MapChange.Promote promotion(NodeReport chosen, boolean masterDown, boolean force) {
         List<Copy> unavailable = shard().inSync().stream()
                 .filter(copy -> !isReachable(copy) || (masterDown && shard().ledBy(copy.nodeId())))
                 .sorted(Comparator.comparing(copy -> !isDestroyed(copy)))
@@ -110,7 +109,7 @@ record PromotionRules(ClusterMap map, List<NodeReport> reports) {
     }
 
     /** Returns true if no reachable node has every confirmed write. */
-    boolean hasNoCopy() {
+    public boolean hasNoCopy() {
         return shard().phase() == Shard.Phase.ENFORCED
                 && shard().inSync().stream().noneMatch(this::isReachable);
     }

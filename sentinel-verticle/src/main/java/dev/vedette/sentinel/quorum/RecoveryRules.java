@@ -6,13 +6,14 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The preconditions of the two recovery commands. Each refusal names the cause and the remedy. */
-final class RecoveryRules {
+public final class RecoveryRules {
 
     private RecoveryRules() {}
 
@@ -26,10 +27,17 @@ final class RecoveryRules {
      * @param newest the newest map of the fenced nodes
      * @param fenced the ids of the nodes that no longer accept maps from the lost group
      */
-    static @Nullable String againstRefounding(ClusterMap newest, Set<String> fenced) {
-        Shard shard = newest.onlyShard();
+    public static @Nullable String againstRefounding(ClusterMap newest, Set<String> fenced) {
+        return newest.shards().values().stream()
+                .map(shard -> againstRefounding(newest, shard, fenced))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static @Nullable String againstRefounding(ClusterMap newest, Shard shard, Set<String> fenced) {
         List<Node> missing = newest.nodes().values().stream()
-                .filter(node -> !fenced.contains(node.id()))
+                .filter(node -> node.shardId().equals(shard.id()) && !fenced.contains(node.id()))
                 .toList();
         if (fenced.contains(shard.leader().nodeId()) && missing.size() < shard.minInSync()) {
             return null;
@@ -39,13 +47,14 @@ final class RecoveryRules {
     }
 
     /** Returns why the shard must not be restarted from an unlisted copy, or null. */
-    static @Nullable String againstForcedPromotion(PromotionRules rules, boolean force) {
+    public static @Nullable String againstForcedPromotion(PromotionRules rules, boolean force) {
         if (!rules.hasNoCopy()) {
-            return "An in-sync copy is available, so no recovery is needed. To change the master, use SENTINEL FAILOVER";
+            return "An in-sync copy is available, so no recovery is needed. To change the master, use "
+                    + (rules.map().sharded() ? "CLUSTER" : "SENTINEL") + " FAILOVER";
         }
         ClusterMap map = rules.map();
         List<Node> missing = map.nodes().values().stream()
-                .filter(node -> map.onlyShard().inSync().stream()
+                .filter(node -> rules.shard().inSync().stream()
                         .anyMatch(copy -> copy.nodeId().equals(node.id()) && !rules.isDestroyed(copy)))
                 .toList();
         if (force) {
@@ -61,13 +70,13 @@ final class RecoveryRules {
     }
 
     /** Returns the remaining copy with the most data: the highest offset among the nodes that have keys. */
-    static @Nullable NodeReport bestCopy(PromotionRules rules, ToLongFunction<NodeReport> keys) {
+    public static @Nullable NodeReport bestCopy(PromotionRules rules, ToLongFunction<NodeReport> keys) {
         return rules.reports().stream()
                 .filter(report -> rules.isRegistered(report) && !report.loading())
                 .max(Comparator.<NodeReport, Boolean>comparing(report -> keys.applyAsLong(report) > 0)
                         .thenComparingLong(NodeReport::offset)
                         .thenComparingLong(keys)
-                        .thenComparing(report -> rules.map().onlyShard().ledBy(report.nodeId())))
+                        .thenComparing(report -> rules.shard().ledBy(report.nodeId())))
                 .orElse(null);
     }
 

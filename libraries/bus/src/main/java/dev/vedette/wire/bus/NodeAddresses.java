@@ -1,5 +1,7 @@
 package dev.vedette.wire.bus;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /**
  * The event-bus addresses of one node's verticles.
  *
@@ -18,6 +20,7 @@ public record NodeAddresses(String node) {
     }
 
     /** Returns the local address at which the voter of a cluster-mode server receives {@code ToVoter} records. */
+    @ApiStatus.Internal
     public String voter() {
         return "vedette.node." + node + ".voter";
     }

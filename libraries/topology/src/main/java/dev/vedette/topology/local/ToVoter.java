@@ -1,7 +1,5 @@
 package dev.vedette.topology.local;
 
-import dev.vedette.topology.ClusterMap;
-
 /** From the store to the voter of the same server. Requests are answered with a string, within {@link #TIMEOUT_MS}. */
 public sealed interface ToVoter {
 
@@ -13,9 +11,6 @@ public sealed interface ToVoter {
         FORCE,
         TAKEOVER
     }
-
-    /** The node has a new map, also by CLUSTER RESET. Not answered. */
-    record MapChanged(ClusterMap map) implements ToVoter {}
 
     /**
      * CLUSTER MEET. Answered when both nodes are in one cluster, so that a client's next MEET cannot found a second one,

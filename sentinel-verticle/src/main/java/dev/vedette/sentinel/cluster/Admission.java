@@ -1,0 +1,200 @@
+package dev.vedette.sentinel.cluster;
+
+import dev.vedette.bus.local.ClusterNode;
+import dev.vedette.consensus.ConsensusMember;
+import dev.vedette.consensus.Verdict;
+import dev.vedette.sentinel.control.PeerChannel;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Founding;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.NodeReport;
+import io.vertx.core.Future;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The two halves of joining a cluster. The newcomer requests admission from a host, which commits it to the map. A lone
+ * host first founds the Raft group.
+ *
+ * <p>A lone node that has requested admission does not host at the same time; otherwise a chain of concurrent MEETs
+ * would found several clusters. Each call is one idempotent attempt, and {@link Meeting} repeats it.
+ */
+final class Admission {
+
+    /** The sender's cluster port and node id. */
+    record Request(String address, String nodeId) {}
+
+    /**
+     * The state of an attempt.
+     *
+     * @param busy true if the host has done nothing because it is joining another node itself
+     * @param waitingFor the reason to report if the attempts run out, or empty
+     */
+    record Progress(boolean busy, String waitingFor) {
+
+        static final Progress IN_PROGRESS = new Progress(false, "");
+    }
+
+    /** Asks the receiver to admit the sender. */
+    private static final Peers.Topic<Request, Progress> ADMIT =
+            new Peers.Topic<>("admit", Request.class, Progress.class);
+
+    /** Asks a lone receiver to request admission from the sender. */
+    private static final Peers.Topic<Request, Progress> INVITE =
+            new Peers.Topic<>("invite", Request.class, Progress.class);
+
+    /** How long after its last attempt a node still counts as joining. */
+    private static final long JOINING_MS = 1_000;
+
+    /** Nodes that wait for each other in a cycle give way after between one and two times this. */
+    private static final long CYCLE_MS = 3_000;
+
+    private final ClusterNode node;
+    private final ConsensusMember member;
+    private final Peers peers;
+    private final Voters voters;
+    private Future<Void> founding = Future.succeededFuture();
+    private String hostId = "";
+    private boolean requesting;
+    private long joiningUntilMs = Long.MIN_VALUE;
+
+    /** When this node stops waiting for a busy host; {@code MAX_VALUE} unless the host was busy. */
+    private long giveWayMs = Long.MAX_VALUE;
+
+    Admission(ClusterNode node, ConsensusMember member, Peers peers, Voters voters) {
+        this.node = node;
+        this.member = member;
+        this.peers = peers;
+        this.voters = voters;
+        peers.serve(ADMIT, (request, host) -> admit(request));
+        peers.serve(INVITE, (request, host) -> join(request.address(), request.nodeId()));
+    }
+
+    boolean isFounding() {
+        return !founding.isComplete();
+    }
+
+    private Request self() {
+        NodeReport report = node.report();
+        return new Request(Peers.addressOf(report.endpoint()), report.nodeId());
+    }
+
+    Future<Progress> invite(String address) {
+        return peers.ask(address, INVITE, self());
+    }
+
+    /** Requests admission from a host, unless this node is joining another one. */
+    Future<Progress> join(String address, String nodeId) {
+        if (requesting || isFounding() || (isJoining() && !hostId.equals(nodeId))) {
+            return Future.succeededFuture(new Progress(true, "the node is joining another node"));
+        }
+        if (!isJoining()) {
+            giveWayMs = Long.MAX_VALUE;
+        }
+        hostId = nodeId;
+        requesting = true;
+        return leaveFormerCluster()
+                .compose(left -> peers.ask(address, ADMIT, self()))
+                .andThen(result -> {
+                    long nowMs = Timing.nowMs();
+                    requesting = false;
+                    joiningUntilMs = result.cause() instanceof PeerChannel.Refused ? nowMs : nowMs + JOINING_MS;
+                    giveWayMs = result.succeeded() && result.result().busy()
+                            ? Math.min(
+                                    giveWayMs,
+                                    nowMs + ThreadLocalRandom.current().nextLong(CYCLE_MS, 2 * CYCLE_MS))
+                            : Long.MAX_VALUE;
+                });
+    }
+
+    private boolean isJoining() {
+        return node.isLone() && Timing.nowMs() < joiningUntilMs;
+    }
+
+    /** After CLUSTER RESET, the server may still be a voter of its former cluster. */
+    private Future<Void> leaveFormerCluster() {
+        return node.isLone() && member.identity().clusterId() != null ? member.leave() : Future.succeededFuture();
+    }
+
+    /** Admits a lone node, or a member that has been forgotten. */
+    Future<Progress> admit(Request newcomer) {
+        return Introduction.of(newcomer.address(), peers, node)
+                .recover(failure ->
+                        Future.failedFuture(Peers.addressOf(node.report().endpoint()) + " cannot reach "
+                                + newcomer.address() + ": " + failure.getMessage()))
+                .compose(other -> {
+                    if (node.isLone() && !isFounding()) {
+                        if (!mayHost(newcomer)) {
+                            return Future.succeededFuture(new Progress(true, "the other node is joining a third"));
+                        }
+                        if (!other.lone()) {
+                            return Future.succeededFuture(Progress.IN_PROGRESS);
+                        }
+                        founding = found();
+                        return founding.compose(founded -> commit(other));
+                    }
+                    return isFounding() ? founding.compose(founded -> commit(other)) : commit(other);
+                });
+    }
+
+    private boolean mayHost(Request newcomer) {
+        boolean waitsForNewcomer = giveWayMs != Long.MAX_VALUE && hostId.equals(newcomer.nodeId());
+        return !requesting
+                && (!isJoining()
+                        || Timing.nowMs() > giveWayMs
+                        || (waitsForNewcomer && self().nodeId().compareTo(newcomer.nodeId()) < 0));
+    }
+
+    private Future<Void> found() {
+        String address = self().address();
+        member.setAddress(address);
+        return leaveFormerCluster()
+                .compose(left -> node.handOver(address))
+                .compose(first -> member.found(new Founding(Map.of(member.self().id(), address), first)));
+    }
+
+    private Future<Progress> commit(Introduction other) {
+        ClusterMap map = node.map();
+        NodeReport report = other.report();
+        if (map == null || report.loading()) {
+            return Future.succeededFuture(new Progress(false, "a node is loading its data"));
+        }
+        boolean wasMember = report.clusterId().equals(map.clusterId());
+        Node listed = map.nodes().get(report.nodeId());
+        if (wasMember
+                ? listed != null
+                : !other.lone() || (listed != null && listed.shardId().equals(other.shardId()))) {
+            return Future.succeededFuture(Progress.IN_PROGRESS);
+        }
+        if (listed != null) {
+            // The node was reset without being forgotten.
+            return propose(
+                    new MapChange.Forget(listed.id()), "The cluster still lists this node from before its reset: ");
+        }
+        String shardId = wasMember ? newShardId() : other.shardId();
+        return propose(new MapChange.Join(report.asLeader(), report.endpoint(), shardId, other.slots()), "");
+    }
+
+    /** Commits a change. The prefix is empty if a refusal only means that an earlier attempt has been committed */
+    private Future<Progress> propose(MapChange change, String refusalPrefix) {
+        return voters.propose(change).transform(result -> {
+            if (result.failed()) {
+                return Future.succeededFuture(
+                        new Progress(false, String.valueOf(result.cause().getMessage())));
+            }
+            Verdict verdict = result.result();
+            String refusal = verdict.refusal();
+            return refusal == null || refusalPrefix.isEmpty() || refusal.startsWith("Unknown node")
+                    ? Future.succeededFuture(Progress.IN_PROGRESS)
+                    : Future.failedFuture(refusalPrefix + refusal);
+        });
+    }
+
+    private static String newShardId() {
+        byte[] id = new byte[20];
+        ThreadLocalRandom.current().nextBytes(id);
+        return HexFormat.of().formatHex(id);
+    }
+}

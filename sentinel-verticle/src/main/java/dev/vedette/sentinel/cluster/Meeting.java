@@ -1,0 +1,126 @@
+package dev.vedette.sentinel.cluster;
+
+import dev.vedette.bus.local.ClusterNode;
+import dev.vedette.sentinel.control.PeerChannel;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.NodeReport;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * One CLUSTER MEET. It repeats until both nodes list each other, and replies only then, so that the client's next MEET
+ * finds a member instead of founding a second cluster. If the other node is unreachable, it replies OK as Redis does, and
+ * keeps trying for {@code cluster-node-timeout}.
+ */
+final class Meeting {
+
+    private static final long REPLY_IF_UNREACHABLE_MS = 1_000;
+    private static final long TIMEOUT_MS = 30_000;
+
+    private final ClusterNode node;
+    private final Peers peers;
+    private final Admission admission;
+    private final AddressBook addresses;
+    private final Logger log;
+    private final String address;
+    private final Promise<String> reply = Promise.promise();
+    private final long startedMs = Timing.nowMs();
+    private boolean reached;
+    private String waitingFor = "no progress";
+
+    Meeting(ClusterNode node, Peers peers, Admission admission, AddressBook addresses, Logger log, String address) {
+        this.node = node;
+        this.peers = peers;
+        this.admission = admission;
+        this.addresses = addresses;
+        this.log = log;
+        this.address = address;
+    }
+
+    Future<String> start() {
+        attempt();
+        return reply.future();
+    }
+
+    private void attempt() {
+        Introduction.of(address, peers, node).compose(this::met).onComplete(result -> {
+            long elapsedMs = Timing.nowMs() - startedMs;
+            if (result.succeeded() && result.result()) {
+                reply.tryComplete("OK");
+                return;
+            }
+            if (result.failed()) {
+                waitingFor = String.valueOf(result.cause().getMessage());
+                if (result.cause() instanceof PeerChannel.Refused
+                        || result.cause() instanceof IllegalStateException
+                        || waitingFor.matches("(NOAUTH|WRONGPASS|NOPERM|DENIED) .*")) {
+                    fail();
+                    return;
+                }
+            }
+            if (!reached && elapsedMs > REPLY_IF_UNREACHABLE_MS) {
+                reply.tryComplete("OK");
+            }
+            if (elapsedMs
+                    > (reached
+                            ? TIMEOUT_MS
+                            : new Timing(node.settings().nodeTimeoutMs()).nodeTimeoutMs() + REPLY_IF_UNREACHABLE_MS)) {
+                fail();
+            } else {
+                long delayMs = reached ? ThreadLocalRandom.current().nextLong(10, 30) + elapsedMs / 50 : 200;
+                node.context().owner().setTimer(delayMs, id -> attempt());
+            }
+        });
+    }
+
+    private void fail() {
+        String message = "Cannot meet " + address + ": " + waitingFor;
+        log.log(Level.WARNING, message);
+        reply.tryFail(message);
+    }
+
+    /** Takes the next step. Returns true when there is none. */
+    private Future<Boolean> met(Introduction other) {
+        reached = true;
+        node.reachedAt(other.askerHost());
+        NodeReport self = node.report();
+        NodeReport peer = other.report();
+        ClusterMap map = node.map();
+        if (peer.nodeId().equals(self.nodeId())) {
+            if (!peer.startId().equals(self.startId())) {
+                throw new IllegalStateException(
+                        "it has this node's id, probably from a copy of its cluster-config-file."
+                                + " Run CLUSTER RESET HARD on one of them");
+            }
+            return Future.succeededFuture(true);
+        }
+        if (map == null || peer.clusterId().isEmpty()) {
+            waitingFor = "a node is loading its data";
+            return Future.succeededFuture(false);
+        }
+        Future<Admission.Progress> step;
+        if (peer.clusterId().equals(map.clusterId())) {
+            boolean known = map.nodes().containsKey(peer.nodeId());
+            if (known && other.knowsAsker()) {
+                return addresses.greet(address).map(true);
+            }
+            step = known
+                    ? admission.join(address, peer.nodeId())
+                    : admission.admit(new Admission.Request(address, peer.nodeId()));
+        } else if (node.isLone()) {
+            step = admission.join(address, peer.nodeId());
+        } else if (other.lone()) {
+            step = admission.invite(address);
+        } else {
+            throw new IllegalStateException("it belongs to cluster " + peer.clusterId() + " and this node to cluster "
+                    + map.clusterId() + ". Clusters never merge: run CLUSTER RESET on the node that should move");
+        }
+        return step.map(progress -> {
+            waitingFor = progress.waitingFor().isEmpty() ? waitingFor : progress.waitingFor();
+            return false;
+        });
+    }
+}

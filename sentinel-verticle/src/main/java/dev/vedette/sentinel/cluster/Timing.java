@@ -1,0 +1,39 @@
+package dev.vedette.sentinel.cluster;
+
+/** The time limits that follow from {@code cluster-node-timeout}. */
+record Timing(long nodeTimeoutMs) {
+
+    /** A shorter timeout would expire during every election and most GC pauses. */
+    private static final long MIN_TIMEOUT_MS = 500;
+
+    private static final long MAX_TIMEOUT_MS = Integer.MAX_VALUE;
+
+    Timing {
+        nodeTimeoutMs = Math.clamp(nodeTimeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
+    }
+
+    /** Returns a monotonic time. */
+    static long nowMs() {
+        return System.nanoTime() / 1_000_000;
+    }
+
+    /** Returns for how long a node holds a poll while its report does not change. */
+    long pollMs() {
+        return Math.min(500, nodeTimeoutMs / 4);
+    }
+
+    /** Returns for how long a node must refuse connections to count as gone. Each replica reports once in that time. */
+    long goneMs() {
+        return nodeTimeoutMs / 3;
+    }
+
+    /** Returns how late a reply may be before the node's last report is no longer used. */
+    long lateMs() {
+        return Math.min(1000, nodeTimeoutMs / 2);
+    }
+
+    /** Returns for how long a voter may be down before another node takes its place. */
+    long voterLostMs() {
+        return Math.max(10_000, nodeTimeoutMs);
+    }
+}
