@@ -3,7 +3,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
-.PHONY: test-embedded-soak bench-embedded test-checker test-history bench-quorum
+.PHONY: bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
@@ -115,6 +115,9 @@ bench-failover: ## Five failover scenarios; 30 min. ARGS="--only kill --rounds 1
 
 bench-partition: ## Lost writes and recovery time in network partitions. Needs root; 20 min. ARGS="--cases master".
 	bench/partition.py $(ARGS)
+
+bench-cluster: ## Throughput and memory of one node in cluster mode beside standalone mode, and the same for Valkey; 10 min.
+	scripts/with-peers.sh sh -c 'PEER="$$VALKEY9" bench/cluster.py $(ARGS)'
 
 bench-quorum: ## Quorum mode's throughput beside asynchronous replication and Valkey's WAIT, and its recovery times; 5 min.
 	scripts/with-peers.sh bench/quorum.py $(ARGS)

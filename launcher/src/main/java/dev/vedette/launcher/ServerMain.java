@@ -17,6 +17,7 @@ import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
+import dev.vedette.launcher.system.StateFileLock;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
@@ -130,12 +131,33 @@ public final class ServerMain {
         }
     }
 
+    private void lockStateFile(Path file) {
+        try {
+            if (StateFileLock.acquire(file)) {
+                return;
+            }
+            log.log(
+                    Level.WARNING,
+                    "The cluster configuration file " + file + " is already used by another node."
+                            + " Give each node its own dir or cluster-config-file. Exiting.");
+        } catch (IOException e) {
+            log.log(
+                    Level.WARNING,
+                    "Can't lock the cluster configuration file " + file + ": " + e
+                            + ". Its directory must exist and be writable. Exiting.");
+        }
+        exit(1);
+    }
+
     private void start(ServerConfig config, @Nullable ClusterFile cluster) {
         boolean hasPort = config.getInt("port") != 0 || config.getInt("tls-port") != 0;
         if ((!hasPort || config.bindAddresses().isEmpty())
                 && config.getString("unixsocket").isEmpty()) {
             log.log(Level.WARNING, "Configured to not listen anywhere, exiting.");
             exit(1);
+        }
+        if (config.getBool("cluster-enabled")) {
+            lockStateFile(config.getPath("cluster-config-file"));
         }
         Vertx vertx = NodeVertx.start(1, log);
         ServerNode node = ServerNode.of(vertx, config, log, ProcessEnd::exit);

@@ -36,7 +36,7 @@ public final class Banner {
         boolean quiet = !config.getString("logfile").isEmpty() || config.getBool("syslog-enabled");
         int port = config.getInt("port");
         show(
-                "standalone",
+                config.getBool("cluster-enabled") ? "cluster" : "standalone",
                 port == 0 ? config.getInt("tls-port") : port,
                 config.getBool("always-show-logo"),
                 quiet,

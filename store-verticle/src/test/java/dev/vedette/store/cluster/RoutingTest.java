@@ -81,6 +81,16 @@ class RoutingTest {
     }
 
     @Test
+    void slotStatisticsCountTheKeysOfOwnSlots() {
+        expect("MSET b 1 {b}2 2", "OK");
+        expect("SET c 1", "OK");
+        expect("CLUSTER SLOT-STATS ORDERBY KEY-COUNT LIMIT 2", "[[3300 [key-count 2]] [7365 [key-count 1]]]");
+        expect("CLUSTER SLOT-STATS ORDERBY KEY-COUNT ASC LIMIT 1", "[[0 [key-count 0]]]");
+        expect("CLUSTER SLOT-STATS SLOTSRANGE 8191 9000", "[[8191 [key-count 0]]]");
+        expect("CLUSTER SLOT-STATS ORDERBY CPU-USEC", "ERR Unrecognized sort metric for ORDERBY.");
+    }
+
+    @Test
     void aTransactionIsRoutedAsAWhole() {
         expect("MULTI", "OK");
         expect("SET b 1", "QUEUED");

@@ -35,7 +35,7 @@ public final class ClusterCommands {
     private static final String VARIES = "nondeterministic_output";
     private static final String PER_SLOT = "O(N) for N slots.";
 
-    private record Handlers(TopologyReplies topology, SlotCommands slots, NodeCommands node) {}
+    private record Handlers(TopologyReplies topology, SlotCommands slots, SlotStats stats, NodeCommands node) {}
 
     private final @Nullable Handlers handlers;
 
@@ -46,6 +46,7 @@ public final class ClusterCommands {
                 : new Handlers(
                         new TopologyReplies(cluster.state, dataset),
                         new SlotCommands(cluster.state, cluster.changes),
+                        new SlotStats(cluster.state),
                         new NodeCommands(cluster, dataset));
     }
 
@@ -76,6 +77,15 @@ public final class ClusterCommands {
 
     private List<Command> subcommands() {
         return List.of(
+                query(
+                                "slot-stats",
+                                "8.2.0",
+                                -4,
+                                "Counts the keys in each of the shard's slots.",
+                                (in, call) -> in.stats.run(call),
+                                LOADING)
+                        .complexity("O(N*log(N)) for N slots.")
+                        .tips(VARIES, "request_policy:all_shards"),
                 mutation(
                                 "addslots",
                                 "3.0.0",

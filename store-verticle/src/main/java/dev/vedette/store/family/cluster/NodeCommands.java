@@ -289,7 +289,7 @@ final class NodeCommands {
         return shard;
     }
 
-    private static void refuseArguments(Call call) {
+    static void refuseArguments(Call call) {
         call.fail("ERR unknown subcommand or wrong number of arguments for '"
                 + call.args().latin(1) + "'. Try CLUSTER HELP.");
     }

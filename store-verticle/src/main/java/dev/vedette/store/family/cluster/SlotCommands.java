@@ -175,7 +175,7 @@ final class SlotCommands {
         return shard;
     }
 
-    private static int slotArg(Call call, int arg) {
+    static int slotArg(Call call, int arg) {
         return (int) call.integerArg(arg, 0, HashSlot.COUNT - 1, INVALID_SLOT);
     }
 
