@@ -3,6 +3,21 @@
 groups:
   - name: vedette
     rules:
+      # Without these two, no rule fires when the console is down too. They expect "vedette" in the job's name.
+      - alert: ScrapeFailed
+        expr: up{job=~".*vedette.*"} == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Prometheus cannot scrape {{ $labels.instance }}, so the state of its nodes is unknown."
+
+      - alert: NoMetrics
+        expr: absent(redis_up) unless on () (up{job=~".*vedette.*"} == 0)
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "No server or sentinel is being monitored: there is no scrape target, or the console knows no node."
+
       - alert: NodeDown
         expr: redis_up == 0
         for: 1m
@@ -10,12 +25,35 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is unreachable."
 
+      # One series for each replication group, so that one group's master cannot hide the absence of another's.
+      # The parts: no sentinel reaches the master; its sentinels are down too; a master without sentinels has lost all
+      # its replicas and sends no metrics.
+      - record: vedette:group_without_master
+        expr: |
+          max by (job, master_name) (redis_sentinel_master_status) == 0
+          or (
+            max by (job, master_name) (last_over_time(redis_sentinel_master_status[1h]))
+            unless max by (job, master_name) (redis_sentinel_master_status)
+          ) and on (job) (redis_up == 0)
+          or (
+            max by (job, master_name) (label_join(redis_master_link_up, "master_name", ":", "master_host", "master_port")) == 0
+            unless on (job, master_name) label_join(
+              label_replace(redis_instance_info, "host", "$1", "instance", "(.*):[0-9]+"), "master_name", ":", "host", "tcp_port")
+            unless on (job, master_name) label_join(
+              max by (job, master_address) (last_over_time(redis_sentinel_master_status[1h])), "master_name", "", "master_address")
+          )
+
       - alert: NoMaster
-        expr: count by (job) (redis_up) unless count by (job) (redis_instance_info{role="master"})
+        expr: |
+          vedette:group_without_master
+          or on (job)
+          label_replace(
+            count by (job) (redis_up) unless count by (job) (redis_instance_info{role="master"}),
+            "master_name", "$1", "job", "(.*)")
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.job }} has no master, so writes are unavailable."
+          summary: "{{ $labels.master_name }} has no master, so writes are unavailable."
 
       - alert: ReplicaWithoutMaster
         expr: redis_master_link_up == 0
@@ -44,12 +82,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot save its data; check its log for the cause."
 
+      # Redis nodes have only maxmemory.
       - alert: MemoryNearLimit
-        expr: redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.9
+        expr: redis_memory_used_bytes / (vedette_memory_limit_bytes > 0 or redis_memory_max_bytes > 0) > 0.9
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its maxmemory."
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit."
+
+      - alert: LongGcPauses
+        expr: rate(vedette_jvm_gc_pause_seconds_total[5m]) > 0.1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is paused by the GC {{ $value | humanizePercentage }} of the time. Its heap may be too small."
 
       # The expression after "or" catches writes that were lost before the server's first scrape.
       - alert: WritesLost

@@ -7,3 +7,5 @@ scrape_configs:
 
 rule_files:
   - alerts.yml
+  - quorum-alerts.yml
+  - cluster-alerts.yml

@@ -73,7 +73,7 @@ class Monitored:
         config = os.path.join(self.folder, "prometheus.yml")
         with open(config, "w") as file:
             file.write(f"""
-global: {{ scrape_interval: 1s, scrape_timeout: 1s }}
+global: {{ scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }}
 scrape_configs:
   - job_name: vedette
     honor_labels: true
@@ -96,7 +96,8 @@ rule_files: ["{HERE}/alerts.yml"]
         return self.api("query", query=expression).get("result", [])
 
     def rules(self):
-        return {rule["name"]: rule["query"] for group in self.api("rules")["groups"] for rule in group["rules"]}
+        return {rule["name"]: rule["query"] for group in self.api("rules")["groups"] for rule in group["rules"]
+                if rule["type"] == "alerting"}
 
     def signal(self, port, number):
         """To a node of this family, by the process id that it told while it ran."""
@@ -157,7 +158,9 @@ def main():
 
 def try_all(family):
     rules = family.rules()
-    untried = set(rules)
+    # These two need a changed scrape configuration or minutes of load. alerts-test.yml covers them.
+    untried = set(rules) - {"NoMetrics", "LongGcPauses"}
+    count = len(untried)
 
     def quiet():
         return not any(family.query(expression) for expression in rules.values())
@@ -217,9 +220,12 @@ def try_all(family):
         family.restart(sentinel)
     finds("FailedOver", "the sentinels are back and choose another master")
 
+    family.processes[0].terminate()
+    finds("ScrapeFailed", "the demo is stopped, including its console")
+
     if untried:
         raise SystemExit("Not tried: " + ", ".join(sorted(untried)))
-    print(f"All {len(rules)} rules find what they are for.")
+    print(f"All {count} rules find what they are for.")
 
 
 if __name__ == "__main__":
