@@ -109,7 +109,13 @@ vedette_caches_on_demand() {
 
 # Builds the AOT cache of one kind of process in the background, for the next start. A failed build is not repeated.
 vedette_make_cache() {
-  [ -z "${VEDETTE_NO_CACHE_BUILD:-}" ] && [ ! -e "$vedette_lib/aot/$1.failed" ] && vedette_caches_on_demand || return 0
+  [ -z "${VEDETTE_NO_CACHE_BUILD:-}" ] && [ ! -e "$vedette_lib/aot/$1.failed" ] || return 0
+  # In the Debian package, vedette-caches.service builds it under another user.
+  if [ -w "$vedette_lib/aot/wanted" ] && [ -d /run/systemd/system ]; then
+    touch "$vedette_lib/aot/wanted/$1" 2> /dev/null
+    return 0
+  fi
+  vedette_caches_on_demand || return 0
   (nice -n 19 "$vedette_bin/vedette" caches --together 1 "$1" < /dev/null > "$vedette_lib/aot/log" 2>&1 &)
 }
 

@@ -93,7 +93,11 @@ final class AotCaches {
             }
             Path work = Files.createTempDirectory("vedette-training");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(work)));
-            return make(missing, together, work);
+            try {
+                return make(missing, together, work);
+            } finally {
+                cleanUp(work); // A normal exit skips the shutdown hooks.
+            }
         }
     }
 

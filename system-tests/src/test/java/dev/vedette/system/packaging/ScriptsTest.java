@@ -47,18 +47,15 @@ class ScriptsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', vedette-server --protected-mode no",
-        "--appendonly yes, vedette-server --protected-mode no --appendonly yes",
-        "vedette-server --port 1, vedette-server --protected-mode no --port 1",
-        "open.conf --port 1, vedette-server open.conf --protected-mode no --port 1",
-        "closed.conf, vedette-server closed.conf",
-        "redis-server open.conf, redis-server open.conf --protected-mode no",
+        "'', vedette-server",
+        "--appendonly yes, vedette-server --appendonly yes",
+        "--version, vedette-server --version",
+        "redis.conf --port 1, vedette-server redis.conf --port 1",
+        "redis-server redis.conf, redis-server redis.conf",
         "vedette-sentinel s.conf, vedette-sentinel s.conf",
         "other --port 1, other --port 1"
     })
     void theContainerRuns(String arguments, String command) throws Exception {
-        Files.writeString(directory.resolve("open.conf"), "#protected-mode yes\n");
-        Files.writeString(directory.resolve("closed.conf"), "protected-mode yes\n");
         String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ");
         assertEquals(
                 command,
@@ -91,6 +88,26 @@ class ScriptsTest {
         takeOver("--back");
         assertFalse(Files.isSymbolicLink(directory.resolve("etc/systemd/system/redis-server.service")));
         assertEquals("old", read("var/lib/redis/dump.rdb"));
+    }
+
+    @Test
+    void aTakeoverFollowsIncludesAndKeepsDataOnItsDisk() throws Exception {
+        write(
+                "etc/redis/redis.conf",
+                "requirepass /etc/redis/x\ndir /var/lib/redis\n  INCLUDE /etc/redis/conf.d/*.inc");
+        write("etc/redis/conf.d/a.inc", "dir '/var/lib/redis-big/'\r\naclfile users.acl\r\n");
+        write("var/lib/redis-big/dump.rdb", "data");
+
+        takeOver();
+        assertEquals("data", read("var/lib/redis-big/vedette/dump.rdb"));
+        String configuration = read("etc/vedette/redis.conf");
+        for (String line : List.of(
+                "requirepass /etc/redis/x",
+                "  INCLUDE /etc/vedette/conf.d/*.inc",
+                "dir \"/var/lib/redis-big/vedette\"",
+                "aclfile \"/var/lib/redis-big/users.acl\"")) {
+            assertTrue(configuration.lines().anyMatch(line::equals), line + " is missing in:\n" + configuration);
+        }
     }
 
     @Test

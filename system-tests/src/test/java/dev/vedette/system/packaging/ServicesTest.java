@@ -18,8 +18,9 @@ class ServicesTest {
 
     static List<Path> units() throws IOException {
         try (Stream<Path> files = Files.list(DEBIAN)) {
-            List<Path> units =
-                    files.filter(file -> file.toString().endsWith(".service")).toList();
+            List<Path> units = files.filter(
+                            file -> file.toString().matches(".*/vedette-(server|sentinel|console)@?\\.service"))
+                    .toList();
             assertEquals(5, units.size());
             return units;
         }

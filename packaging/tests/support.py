@@ -1,0 +1,37 @@
+"""Commands and bounded waits for the packaging tests."""
+import subprocess
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+WAIT_SECONDS_MAX = 180
+Result = subprocess.CompletedProcess[str]
+
+
+def attempt(*command: object, stdin: str = "") -> Result:
+    """Runs a command. Its stdout includes its stderr."""
+    return subprocess.run([str(word) for word in command], input=stdin, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                          text=True, errors="replace", timeout=3 * WAIT_SECONDS_MAX)
+
+
+def checked(result: Result) -> str:
+    assert result.returncode == 0, f"{result.args} exited with {result.returncode}:\n{result.stdout}"
+    return result.stdout.strip()
+
+
+def run(*command: object, stdin: str = "") -> str:
+    """Runs a command that must succeed, and returns its output."""
+    return checked(attempt(*command, stdin=stdin))
+
+
+def wait_until(description: str, condition: Callable[[], object]) -> None:
+    start = time.monotonic()
+    while not condition():
+        assert time.monotonic() - start < WAIT_SECONDS_MAX, f"timed out until {description}"
+        time.sleep(0.5)
+    print(f"  ok: {description} ({time.monotonic() - start:.0f} s)", flush=True)
+
+
+def children(pid: int) -> list[int]:
+    return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
