@@ -4,6 +4,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
 .PHONY: bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
+.PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
@@ -15,18 +16,38 @@ build: ## Build launcher/target/dist, the archive and the AOT caches.
 help: ## List the targets.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-18s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-packages: build ## Build the archive and a Debian package. JDK=/path selects another architecture's runtime.
+# The packages contain no AOT caches of the build machine.
+jars:
+	$(MVN) -T 2 -DskipTests -P '!distribution' -pl launcher -am package
+
+packages: jars ## Build the archive and a Debian package. JDK=/path selects another architecture's runtime.
 	packaging/deb.sh $(JDK)
 
-image: packages ## Build a container image. BASE=image selects the base; BASE=mmdebstrap needs no registry.
+image: jars ## Build a container image. BASE=image selects the base; BASE=mmdebstrap needs no registry.
 	BASE=$(BASE) TAG=$(TAG) packaging/image.sh
 
-test-packages: packages ## Install, test and purge the Debian package on this machine, deleting its data. Needs root.
-	packaging/test_package.py target/packages/vedette_*_$$(dpkg --print-architecture).deb
+release: ## Build all packages of the current commit, with checksums and SBOMs, in target/release. VERSION=1.2.3, BASE=image.
+	. scripts/tools-env.sh && $(MAVEN_ENV) BASE=$(BASE) packaging/release.sh $(VERSION)
 
-test-kubernetes: ## Validate the Kubernetes manifests and test their startup scripts. Needs root.
-	packaging/kubernetes/check.sh
-	packaging/kubernetes/test_family.py
+packaging-tools: ## Install the tools for the release and the packaging tests. Needs root.
+	@packaging/install-tools.sh
+
+PACKAGING_TEST = . scripts/tools-env.sh && cd packaging/tests && python3 -m unittest -v $(ARGS)
+
+test-packages: packaging-tools packages ## Test the Debian package and vedette-takeover in systemd-nspawn. Needs root. ARGS="-k name".
+	$(PACKAGING_TEST) test_package test_takeover
+
+test-image: packaging-tools image ## Test the image and the Compose file. Needs root.
+	$(PACKAGING_TEST) test_image test_compose
+
+test-kubernetes: packaging-tools image ## Check the Helm chart, and run each mode against a real API server. Needs root.
+	$(PACKAGING_TEST) test_chart
+
+test-release: packaging-tools ## Check the newest release, and run its demo on a machine without Java. Needs root.
+	$(PACKAGING_TEST) test_release
+
+test-upgrade: jars ## Upgrade a deployment under writes, from an earlier commit (FROM=eb1c6ed) to this checkout.
+	$(MAVEN_ENV) scripts/test-upgrade.sh $(or $(FROM),eb1c6ed)
 
 tools: ## List the missing linters and test tools, then install them.
 	@scripts/install-test-tools.sh

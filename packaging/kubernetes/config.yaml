@@ -1,22 +1,23 @@
-# The password of servers and sentinels; choose your own.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: vedette
-stringData:
-  password: change-me
+# Generated from packaging/helm/vedette by generate.sh. Create the Secrets first; see docs/operating/kubernetes.md.
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: vedette
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: config
+    app.kubernetes.io/instance: vedette
 data:
   # vedette-member adds the master address, host names and passwords.
   redis.conf: |
     appendonly yes
     min-replicas-to-write 1
     min-replicas-max-lag 5
-  # Servers, sentinels and consoles find one another by the headless service below.
+    metrics-port 9121
+    metrics-bind 0.0.0.0
+  sentinel.conf: |
+    # vedette-member adds the master address, host names and passwords.
   cluster.xml: |
     <hazelcast xmlns="http://www.hazelcast.com/schema/config">
       <cluster-name>vedette</cluster-name>
@@ -34,14 +35,20 @@ data:
       </network>
     </hazelcast>
 ---
+# Servers, sentinels and the console find one another through this Service.
 apiVersion: v1
 kind: Service
 metadata:
   name: vedette-cluster
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: bus
+    app.kubernetes.io/instance: vedette
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/name: vedette}
+  selector:
+    app.kubernetes.io/name: vedette
   ports:
     - {name: hazelcast, port: 5701}
     - {name: event-bus, port: 5711}

@@ -1,14 +1,35 @@
-# Three sentinels. Each has a small volume, because its configuration file stores its votes.
+# Generated from packaging/helm/vedette by generate.sh. Create the Secrets first; see docs/operating/kubernetes.md.
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: vedette-sentinel
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: vedette
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: vedette
+      app.kubernetes.io/component: sentinel
+---
 apiVersion: v1
 kind: Service
 metadata:
   name: vedette-sentinel
-  labels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: vedette
 spec:
   clusterIP: None
   # Members must find one another before they are ready.
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
+  selector:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: sentinel
   ports:
     - {name: sentinel, port: 26379}
 ---
@@ -16,18 +37,29 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: vedette-sentinel
-  labels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: vedette
 spec:
   serviceName: vedette-sentinel
   replicas: 3
   podManagementPolicy: Parallel
+  minReadySeconds: 15
   selector:
-    matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
+    matchLabels:
+      app.kubernetes.io/name: vedette
+      app.kubernetes.io/component: sentinel
   template:
     metadata:
-      labels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
+      labels:
+        app.kubernetes.io/name: vedette
+        app.kubernetes.io/component: sentinel
+      annotations:
+        checksum/config: 66a6cee700b8409115252c0e9d803bf696b80e64db2f6481ddc62c436e3bf017
     spec:
       automountServiceAccountToken: false
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 999
@@ -40,45 +72,46 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
-                matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
+                matchLabels:
+                  app.kubernetes.io/name: vedette
+                  app.kubernetes.io/component: sentinel
       containers:
         - name: sentinel
-          image: vedette
-          imagePullPolicy: IfNotPresent
-          args: [vedette-member, sentinel, --cluster-config, /config/cluster.xml]
+          args:
+            - vedette-member
+            - sentinel
+            - --cluster-config
+            - /config/cluster.xml
+            - --cluster-secret-file
+            - /secrets/cluster-secret
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-            - name: NAME
-              value: $(POD).vedette-sentinel.$(NAMESPACE).svc
+            - {name: NAME, value: "$(POD).vedette-sentinel.$(NAMESPACE).svc"}
+            - {name: PORT, value: "26379"}
+            - {name: PASSWORD_FILE, value: /secrets/password}
+            - {name: MASTER_NAME, value: "mymaster"}
             - name: SENTINELS
-              value: >-
-                vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc
-                vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc
-                vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
+              value: vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
+            - {name: CONFIG, value: /config/sentinel.conf}
+            - {name: DOWN_AFTER_MILLISECONDS, value: "5000"}
             # The initial master. After that, the sentinels track the current one.
-            - name: FIRST_MASTER
-              value: vedette-0.vedette.$(NAMESPACE).svc
-            - name: PORT
-              value: "26379"
-            - name: REDISCLI_AUTH
-              valueFrom: {secretKeyRef: {name: vedette, key: password}}
+            - {name: FIRST_MASTER, value: "vedette-0.vedette.$(NAMESPACE).svc"}
           ports:
             - {name: sentinel, containerPort: 26379}
           resources:
-            requests: {cpu: 100m, memory: 384Mi}
-            limits: {memory: 384Mi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+            limits:
+              memory: 384Mi
+            requests:
+              cpu: 100m
+              memory: 384Mi
           startupProbe:
             exec: {command: [vedette-member, alive]}
             periodSeconds: 5
             timeoutSeconds: 7
-            # A new sentinel also waits until the initial master has an address.
+            # Startup includes waiting for the other members.
             failureThreshold: 120
           livenessProbe:
             exec: {command: [vedette-member, alive]}
@@ -89,28 +122,65 @@ spec:
             exec: {command: [vedette-member, ready]}
             periodSeconds: 5
             timeoutSeconds: 7
+          image: "vedette:latest"
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
-            - {name: config, mountPath: /config}
             - {name: tmp, mountPath: /tmp}
+            - {name: config, mountPath: /config, readOnly: true}
+            - {name: secrets, mountPath: /secrets, readOnly: true}
+        - name: sidecar
+          args: [vedette-member, watch]
+          env:
+            - name: POD
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - {name: NAME, value: "$(POD).vedette-sentinel.$(NAMESPACE).svc"}
+            - {name: PORT, value: "26379"}
+            - {name: PASSWORD_FILE, value: /secrets/password}
+            - {name: MASTER_NAME, value: "mymaster"}
+            - name: SENTINELS
+              value: vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
+          resources:
+            limits:
+              memory: 64Mi
+            requests:
+              cpu: 10m
+              memory: 32Mi
+          image: "vedette:latest"
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+            - {name: config, mountPath: /config, readOnly: true}
+            - {name: secrets, mountPath: /secrets, readOnly: true}
       volumes:
-        - name: config
-          configMap: {name: vedette}
         - name: tmp
           emptyDir: {}
+        - name: config
+          configMap: {name: vedette}
+        - name: secrets
+          projected:
+            defaultMode: 0440
+            sources:
+              - secret:
+                  name: vedette
+                  items: [{key: "password", path: password}]
+              - secret:
+                  name: vedette-cluster
+                  items: [{key: "cluster-secret", path: cluster-secret}]
   volumeClaimTemplates:
     - metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
-        resources: {requests: {storage: 64Mi}}
----
-# Evict at most one pod at a time.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: vedette-sentinel
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: sentinel}
+        resources: {requests: {storage: "64Mi"}}

@@ -1,14 +1,35 @@
-# Three servers. At startup, each queries the sentinels for the current master (vedette-member).
+# Generated from packaging/helm/vedette by generate.sh. Create the Secrets first; see docs/operating/kubernetes.md.
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: vedette
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: vedette
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: vedette
+      app.kubernetes.io/component: server
+---
 apiVersion: v1
 kind: Service
 metadata:
   name: vedette
-  labels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: server}
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: vedette
 spec:
   clusterIP: None
   # Members must find one another before they are ready.
   publishNotReadyAddresses: true
-  selector: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: server}
+  selector:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: server
   ports:
     - {name: redis, port: 6379}
 ---
@@ -16,21 +37,33 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: vedette
-  labels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: server}
+  labels:
+    app.kubernetes.io/name: vedette
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: vedette
 spec:
   serviceName: vedette
   replicas: 3
   # Any pod may be the master, so pods must not start in order.
   podManagementPolicy: Parallel
+  # In a rolling update, the others must recognize a restarted server before the next one stops.
+  minReadySeconds: 15
   selector:
-    matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: server}
+    matchLabels:
+      app.kubernetes.io/name: vedette
+      app.kubernetes.io/component: server
   template:
     metadata:
-      labels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: server}
+      labels:
+        app.kubernetes.io/name: vedette
+        app.kubernetes.io/component: server
+      annotations:
+        checksum/config: 71c2e506fdf0f72c2012b6058388f966b50e41619b37f1bfcc445133a684f5fe
     spec:
-      # Allow time for the final snapshot.
       terminationGracePeriodSeconds: 300
+      serviceAccountName: vedette
       automountServiceAccountToken: false
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 999
@@ -43,42 +76,44 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
-                matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: server}
+                matchLabels:
+                  app.kubernetes.io/name: vedette
+                  app.kubernetes.io/component: server
       containers:
         - name: server
-          image: vedette
-          imagePullPolicy: IfNotPresent
-          args: [vedette-member, server, --cluster-config, /config/cluster.xml]
+          args:
+            - vedette-member
+            - server
+            - --cluster-config
+            - /config/cluster.xml
+            - --cluster-secret-file
+            - /secrets/cluster-secret
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-            - name: NAME
-              value: $(POD).vedette.$(NAMESPACE).svc
+            - {name: NAME, value: "$(POD).vedette.$(NAMESPACE).svc"}
+            - {name: PORT, value: "6379"}
+            - {name: PASSWORD_FILE, value: /secrets/password}
+            - {name: MASTER_NAME, value: "mymaster"}
             - name: SENTINELS
-              value: >-
-                vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc
-                vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc
-                vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
-            - name: CONFIG
-              value: /config/redis.conf
-            - name: REDISCLI_AUTH
-              valueFrom: {secretKeyRef: {name: vedette, key: password}}
+              value: vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
+            - {name: CONFIG, value: /config/redis.conf}
           ports:
             - {name: redis, containerPort: 6379}
+            - {name: metrics, containerPort: 9121}
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {memory: 1Gi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 500m
+              memory: 1Gi
           startupProbe:
             exec: {command: [vedette-member, alive]}
             periodSeconds: 5
             timeoutSeconds: 7
-            # Startup includes waiting for the sentinels.
+            # Startup includes waiting for the other members.
             failureThreshold: 120
           livenessProbe:
             exec: {command: [vedette-member, alive]}
@@ -92,28 +127,73 @@ spec:
           lifecycle:
             preStop:
               exec: {command: [vedette-member, leave]}
+          image: "vedette:latest"
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
-            - {name: config, mountPath: /config}
             - {name: tmp, mountPath: /tmp}
+            - {name: config, mountPath: /config, readOnly: true}
+            - {name: secrets, mountPath: /secrets, readOnly: true}
+        - name: sidecar
+          args: [vedette-member, watch]
+          env:
+            - name: POD
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - {name: NAME, value: "$(POD).vedette.$(NAMESPACE).svc"}
+            - {name: PORT, value: "6379"}
+            - {name: PASSWORD_FILE, value: /secrets/password}
+            - {name: MASTER_NAME, value: "mymaster"}
+            - name: SENTINELS
+              value: vedette-sentinel-0.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-1.vedette-sentinel.$(NAMESPACE).svc vedette-sentinel-2.vedette-sentinel.$(NAMESPACE).svc
+            - {name: PODS, value: "vedette-0 vedette-1 vedette-2"}
+          resources:
+            limits:
+              memory: 64Mi
+            requests:
+              cpu: 10m
+              memory: 32Mi
+          image: "vedette:latest"
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+            - {name: config, mountPath: /config, readOnly: true}
+            - {name: secrets, mountPath: /secrets, readOnly: true}
+            - {name: api, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       volumes:
-        - name: config
-          configMap: {name: vedette}
         - name: tmp
           emptyDir: {}
+        - name: config
+          configMap: {name: vedette}
+        - name: secrets
+          projected:
+            defaultMode: 0440
+            sources:
+              - secret:
+                  name: vedette
+                  items: [{key: "password", path: password}]
+              - secret:
+                  name: vedette-cluster
+                  items: [{key: "cluster-secret", path: cluster-secret}]
+        # Only the sidecar gets the API token.
+        - name: api
+          projected:
+            sources:
+              - serviceAccountToken: {path: token}
+              - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
   volumeClaimTemplates:
     - metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
-        resources: {requests: {storage: 4Gi}}
----
-# Evict at most one pod at a time.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: vedette
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app.kubernetes.io/name: vedette, app.kubernetes.io/component: server}
+        resources: {requests: {storage: "4Gi"}}

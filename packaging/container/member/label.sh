@@ -1,0 +1,43 @@
+# shellcheck shell=bash disable=SC2154 # vedette-member and its parts share variables
+# Keeps the label vedette.dev/role=master on the pod of the current master, for the Service that selects it.
+
+account=${SERVICE_ACCOUNT_DIR:-/var/run/secrets/kubernetes.io/serviceaccount}
+labelled=unknown
+checked_at=0
+
+# set_label POD JSON_VALUE: succeeds also if the pod does not exist. The image has OpenSSL, but no HTTP client.
+set_label() {
+  local body="{\"metadata\":{\"labels\":{\"vedette.dev/role\":$2}}}" host=$KUBERNETES_SERVICE_HOST verify=-verify_hostname response
+  [[ $host =~ [a-z] && $host != *:* ]] || verify=-verify_ip
+  [[ $host != *:* ]] || host="[$host]"
+  response=$({
+    printf '%s\r\n' "PATCH /api/v1/namespaces/$NAMESPACE/pods/$1 HTTP/1.1" "Host: $host" "Connection: close" \
+      "Authorization: Bearer $(< "$account/token")" "Content-Type: application/merge-patch+json" "Content-Length: ${#body}" ''
+    printf %s "$body"
+  } | timeout 5 openssl s_client -quiet -verify_quiet -verify_return_error "$verify" "$KUBERNETES_SERVICE_HOST" \
+    -CAfile "$account/ca.crt" -connect "$host:$KUBERNETES_SERVICE_PORT" 2>&1)
+  response=${response%%[$'\r\n']*}
+  [[ $response == 'HTTP/1.1 200'* || $response == 'HTTP/1.1 404'* ]] && return
+  note "cannot label the pod $1: ${response:-no response from the API server}" >&2
+  return 1
+}
+
+label_master() {
+  local pod current
+  if [ "$(own ROLE 2> /dev/null | head -n 1)" = master ]; then
+    [ "$labelled" != yes ] || [ $((EPOCHSECONDS - checked_at)) -ge 10 ] || return 0
+    # A deposed master may not know it yet. Without a majority of sentinels, the labels stay as they are.
+    current=$(master $((${#sentinels[@]} / 2 + 1))) || return 0
+    if [ "$current" = "$NAME $port" ]; then
+      # A pod on a lost node cannot remove its own label.
+      for pod in $PODS; do
+        [ "$pod" = "$POD" ] || [ "$labelled" = yes ] || set_label "$pod" null || return 0
+      done
+      set_label "$POD" '"master"' || return 0
+      [ "$labelled" = yes ] || note "$POD is the master"
+      labelled=yes checked_at=$EPOCHSECONDS
+      return
+    fi
+  fi
+  [ "$labelled" = no ] || ! set_label "$POD" null || labelled=no
+}

@@ -1,0 +1,63 @@
+# shellcheck shell=bash disable=SC2154 # vedette-member and its parts share variables
+# Writes a member's configuration from its environment at every start, and runs it.
+
+# Prints the directives that servers and sentinels share.
+common_directives() {
+  echo "protected-mode no"
+  [ -z "${CONFIG:-}" ] || echo "include $CONFIG"
+  echo "dir $data"
+  if [ -z "${TLS_DIR:-}" ]; then
+    echo "port $port"
+  else
+    printf '%s\n' "port 0" "tls-port $port" "tls-replication yes" "tls-cluster yes" "tls-cert-file $TLS_DIR/tls.crt" \
+      "tls-key-file $TLS_DIR/tls.key" "tls-ca-cert-file $TLS_DIR/ca.crt" "tls-auto-reload-interval 60"
+  fi
+  password_directives
+}
+
+lines=()
+
+start_server() {
+  [ -z "$password" ] || lines+=("masterauth $(quote "$password")")
+  write "$data/redis.conf" "$(common_directives)" "${lines[@]}"
+  exec vedette-server "$data/redis.conf" "$@"
+}
+
+start_replicated() {
+  local current
+  note "querying ${sentinels[*]} for the master of $family"
+  until current=$(master "$quorum"); do
+    sleep 1
+    record_password
+    load_passwords
+  done
+  note "the master is $current"
+  lines+=("replica-announce-ip $NAME" "replica-announce-port $port" "replica-refuse-empty-master yes")
+  [ "$current" = "$NAME $port" ] || lines+=("replicaof $current")
+  start_server "$@"
+}
+
+start_cluster_node() {
+  lines+=("cluster-enabled yes" "cluster-announce-hostname $NAME" "cluster-preferred-endpoint-type hostname")
+  start_server "$@"
+}
+
+# A sentinel's file holds its votes and its view of the group, which are kept. The settings below are replaced.
+start_sentinel() {
+  local file=$data/sentinel.conf current state
+  local replaced='protected-mode|include|dir|port|tls-[a-z-]+|requirepass|user default'
+  replaced+='|sentinel (resolve-hostnames|announce-[a-z]+|down-after-milliseconds|auth-pass|sentinel-pass)'
+  if [ -s "$file" ]; then
+    state=$(sed -E -e "/^($replaced) /d" -e "s/^(sentinel monitor $family [^ ]+ [0-9]+) [0-9]+\$/\\1 $quorum/" "$file")
+  else
+    current=$(master 1) || current="$FIRST_MASTER 6379"
+    note "a new sentinel; the master of $family is $current"
+    until getent hosts "${current% *}" > /dev/null; do sleep 1; done
+    state="sentinel monitor $family $current $quorum"
+  fi
+  lines+=("sentinel resolve-hostnames yes" "sentinel announce-hostnames yes" "sentinel announce-ip $NAME"
+    "sentinel announce-port $port" "sentinel down-after-milliseconds $family ${DOWN_AFTER_MILLISECONDS:-5000}")
+  [ -z "$password" ] || lines+=("sentinel auth-pass $family $(quote "$password")" "sentinel sentinel-pass $(quote "$password")")
+  write "$file" "$(common_directives)" "$state" "${lines[@]}"
+  exec vedette-sentinel "$file" "$@"
+}

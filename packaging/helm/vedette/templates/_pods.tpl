@@ -1,0 +1,163 @@
+{{/* The part of a pod's spec that all pods share. Argument: (list $ the component's values). */}}
+{{- define "vedette.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 999
+  runAsGroup: 999
+  fsGroup: 999
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+{{- with (first .).Values.image.pullSecrets }}
+imagePullSecrets: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with (last .).nodeSelector }}
+nodeSelector: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with (last .).tolerations }}
+tolerations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* Argument: (list $ component). */}}
+{{- define "vedette.antiAffinity" -}}
+{{- $values := (first .).Values -}}
+affinity:
+  podAntiAffinity:
+    {{- if eq ($values.antiAffinity | default (ternary "preferred" "required" (eq $values.mode "cluster"))) "required" }}
+    requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels: {{- include "vedette.selector" . | nindent 12 }}
+    {{- else }}
+    preferredDuringSchedulingIgnoredDuringExecution:
+      - weight: 100
+        podAffinityTerm:
+          topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels: {{- include "vedette.selector" . | nindent 14 }}
+    {{- end }}
+{{- end }}
+
+{{/* The part that all containers share. It ends with the list of mounts, which the caller may extend. */}}
+{{- define "vedette.container" -}}
+image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+volumeMounts:
+  - {name: data, mountPath: /data}
+  - {name: tmp, mountPath: /tmp}
+  - {name: config, mountPath: /config, readOnly: true}
+  - {name: secrets, mountPath: /secrets, readOnly: true}
+  {{- if .Values.tls.enabled }}
+  - {name: tls, mountPath: /tls, readOnly: true}
+  {{- end }}
+{{- end }}
+
+{{/* The volumes of vedette.container, except for data. */}}
+{{- define "vedette.volumes" -}}
+- name: tmp
+  emptyDir: {}
+- name: config
+  configMap: {name: {{ include "vedette.name" . }}}
+- name: secrets
+  projected:
+    defaultMode: 0440
+    sources:
+      - secret:
+          name: {{ include "vedette.authSecret" . }}
+          items: [{key: {{ .Values.auth.existingSecretKey | quote }}, path: password}]
+      {{- if include "vedette.hasBus" . }}
+      - secret:
+          name: {{ .Values.clusterSecret.existingSecret | default (printf "%s-cluster" (include "vedette.name" .)) }}
+          items: [{key: {{ .Values.clusterSecret.existingSecretKey | quote }}, path: cluster-secret}]
+      {{- end }}
+{{- if .Values.tls.enabled }}
+- name: tls
+  secret:
+    secretName: {{ required "tls.enabled needs tls.existingSecret" .Values.tls.existingSecret }}
+    defaultMode: 0440
+{{- end }}
+{{- end }}
+
+{{/* The environment of vedette-member. Argument: (list $ name-of-the-StatefulSet port). */}}
+{{- define "vedette.memberEnv" -}}
+{{- $root := first . -}}
+- name: POD
+  valueFrom: {fieldRef: {fieldPath: metadata.name}}
+- name: NAMESPACE
+  valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+- {name: NAME, value: "$(POD).{{ index . 1 }}.$(NAMESPACE).svc"}
+- {name: PORT, value: "{{ last . }}"}
+- {name: PASSWORD_FILE, value: /secrets/password}
+{{- if $root.Values.tls.enabled }}
+- {name: TLS_DIR, value: /tls}
+{{- end }}
+{{- if include "vedette.hasSentinels" $root }}
+- {name: MASTER_NAME, value: {{ $root.Values.sentinel.masterName | quote }}}
+- name: SENTINELS
+  value: {{ include "vedette.hosts" (list (printf "%s-sentinel" (include "vedette.name" $root)) $root.Values.sentinel.replicas) }}
+{{- end }}
+{{- end }}
+
+{{/* The arguments for joining the Hazelcast cluster, as list items. */}}
+{{- define "vedette.busArgs" -}}
+- --cluster-config
+- /config/cluster.xml
+- --cluster-secret-file
+- /secrets/cluster-secret
+{{- if .Values.tls.enabled }}
+- --cluster-cert-file
+- /tls/tls.crt
+- --cluster-key-file
+- /tls/tls.key
+- --cluster-ca-cert-file
+- /tls/ca.crt
+{{- end }}
+{{- end }}
+
+{{- define "vedette.probes" -}}
+startupProbe:
+  exec: {command: [vedette-member, alive]}
+  periodSeconds: 5
+  timeoutSeconds: 7
+  # Startup includes waiting for the other members.
+  failureThreshold: 120
+livenessProbe:
+  exec: {command: [vedette-member, alive]}
+  periodSeconds: 20
+  timeoutSeconds: 7
+  failureThreshold: 6
+readinessProbe:
+  exec: {command: [vedette-member, ready]}
+  periodSeconds: 5
+  timeoutSeconds: 7
+{{- end }}
+
+{{/* Argument: the persistence values. */}}
+{{- define "vedette.claim" -}}
+volumeClaimTemplates:
+  - metadata:
+      name: data
+    spec:
+      accessModes: [ReadWriteOnce]
+      {{- with .storageClass }}
+      storageClassName: {{ . | quote }}
+      {{- end }}
+      resources: {requests: {storage: {{ .size | quote }}}}
+{{- end }}
+
+{{/* Argument: (list $ name-suffix component). */}}
+{{- define "vedette.disruptionBudget" -}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {{- include "vedette.metadata" . | nindent 2 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {{- include "vedette.selector" . | nindent 6 }}
+{{- end }}

@@ -1,0 +1,129 @@
+# standalone: one server.
+# sentinel:   a master, replicas and sentinels. A failover may lose the latest writes.
+# quorum:     the same, but a write is acknowledged only when it survives a failover.
+# cluster:    several shards, each a master with replicas.
+# The mode of an installed release can change only between sentinel and quorum.
+mode: sentinel
+
+# The prefix of all object names. Default: the release name, followed by "-vedette" unless it contains that.
+fullnameOverride: ""
+
+image:
+  repository: vedette
+  tag: ""  # default: the chart's appVersion
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# The password of servers and sentinels. Without an existing Secret or a value, the chart generates one and keeps it.
+auth:
+  existingSecret: ""
+  existingSecretKey: password
+  password: ""
+
+# The secret that authenticates the event bus, with the same three sources. Not used in standalone mode.
+clusterSecret:
+  existingSecret: ""
+  existingSecretKey: cluster-secret
+  value: ""
+
+tls:
+  enabled: false
+  # A Secret with tls.crt, tls.key and ca.crt. The certificate must allow both server and client authentication.
+  existingSecret: ""
+  # Whether clients need a certificate: "yes", "no" or "optional".
+  authClients: "yes"
+
+server:
+  # The number of servers in sentinel and quorum mode, including the master.
+  replicas: 3
+  # Lines for redis.conf, which override the chart's.
+  config: ""
+  javaOptions: ""
+  resources:
+    requests: {cpu: 500m, memory: 1Gi}
+    limits: {memory: 1Gi}
+  persistence:
+    # false keeps the data only for the lifetime of the pod. Quorum mode and cluster mode need true.
+    enabled: true
+    size: 4Gi
+    storageClass: ""
+  # Includes the failover and the final snapshot.
+  terminationGracePeriodSeconds: 300
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+
+sentinel:
+  replicas: 3
+  masterName: mymaster
+  downAfterMilliseconds: 5000
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
+    limits: {memory: 384Mi}
+  # The volume holds the sentinel's votes, so it is not optional.
+  persistence:
+    size: 64Mi
+    storageClass: ""
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+
+cluster:
+  # These two apply when the cluster is created. Later changes only add or remove pods; see the manual.
+  shards: 3
+  replicasPerShard: 1
+  # Turns quorum mode on in every shard. Use at least two replicas per shard.
+  writeQuorum: false
+
+# "required" keeps servers on different nodes, and sentinels too. "preferred" also runs on fewer nodes than pods.
+# Default: required, but preferred in cluster mode.
+antiAffinity: ""
+
+# The Service NAME-master, which always selects the current master. With sentinels, a sidecar labels the master's pod,
+# so the chart creates a Role that may patch the server pods. Not used in cluster mode.
+masterService:
+  enabled: true
+  type: ClusterIP
+  annotations: {}
+
+# Applies a changed password without a restart, and labels the master.
+sidecar:
+  resources:
+    requests: {cpu: 10m, memory: 32Mi}
+    limits: {memory: 64Mi}
+
+metrics:
+  # Port 9121 of each server, behind the Service NAME-metrics.
+  enabled: true
+  # Needs the Prometheus Operator. With the console, it scrapes that instead, which also covers the sentinels.
+  serviceMonitor:
+    enabled: false
+    interval: 30s
+    labels: {}
+
+console:
+  enabled: true
+  # Host names under which browsers reach it, besides the Service's and localhost.
+  allowedHosts: []
+  extraArgs: []
+  resources:
+    requests: {cpu: 100m, memory: 384Mi}
+    limits: {memory: 384Mi}
+  # Users, the audit log and the history.
+  persistence:
+    size: 1Gi
+    storageClass: ""
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+
+podDisruptionBudget:
+  enabled: true
+
+networkPolicy:
+  # Only the release's own pods can reach the Hazelcast, event-bus and cluster ports.
+  enabled: true
+  # NetworkPolicy peers that may reach the client ports, the metrics port and the console. An empty list allows everyone.
+  clients: []
+  metrics: []
+  console: []
