@@ -104,7 +104,7 @@ public final class StoreVerticle extends VerticleBase {
         StoreServer made;
         CurrentEncryption encrypting;
         try {
-            encrypting = CurrentEncryption.of(config, log);
+            encrypting = CurrentEncryption.of(context, config, log);
             encryption = encrypting;
             made = new StoreServer(config, facts, new Environment(), log);
         } catch (FatalConfigException e) {

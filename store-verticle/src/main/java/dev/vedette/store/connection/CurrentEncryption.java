@@ -6,6 +6,7 @@ import dev.vedette.wire.tls.CertificateWatch;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CurrentEncryption {
 
+    private final Context context;
     private final ServerConfig config;
     private final System.Logger log;
     private @Nullable Encryption current;
@@ -29,14 +31,16 @@ public final class CurrentEncryption {
 
     private Runnable replaced = () -> {};
 
-    private CurrentEncryption(ServerConfig config, System.Logger log) {
+    private CurrentEncryption(Context context, ServerConfig config, System.Logger log) {
+        this.context = context;
         this.config = config;
         this.log = log;
     }
 
     /** Loads the configured files if TLS is enabled, and follows later changes of the directives. */
-    public static CurrentEncryption of(ServerConfig config, System.Logger log) throws FatalConfigException {
-        CurrentEncryption encryption = new CurrentEncryption(config, log);
+    public static CurrentEncryption of(Context context, ServerConfig config, System.Logger log)
+            throws FatalConfigException {
+        CurrentEncryption encryption = new CurrentEncryption(context, config, log);
         encryption.port = config.getInt("tls-port");
         if (encryption.isEnabled()) {
             try {
@@ -76,14 +80,15 @@ public final class CurrentEncryption {
         current = made;
         settings = now;
         if (before == null) {
-            startReloadTimer();
+            // Commands run outside the Vert.x context, and the timer must belong to it.
+            context.runOnContext(_ -> startReloadTimer());
         }
         replaced.run();
     }
 
     /** The timer ends when the store verticle is undeployed. */
     private void startReloadTimer() {
-        Vertx vertx = Vertx.currentContext().owner();
+        Vertx vertx = context.owner();
         CertificateWatch watch = new CertificateWatch(vertx, log);
         vertx.setPeriodic(1000, timer -> {
             if (isEnabled()) {

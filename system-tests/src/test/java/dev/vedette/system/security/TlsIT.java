@@ -145,6 +145,16 @@ class TlsIT {
         }
     }
 
+    @Test
+    void tlsCanBeEnabledOnARunningServer() throws Exception {
+        int port = Ports.reserve();
+        try (TestClient client =
+                start(Maker.VEDETTE, Node.Kind.SERVER, 0, "save \"\"").connect()) {
+            assertEquals("OK", client.text("CONFIG", "SET", "tls-port", Integer.toString(port)));
+            Eventually.equal("the reply on the new port", "PONG", () -> redisCli(port, "PING"));
+        }
+    }
+
     private Jedis jedis(int port) {
         return new Jedis(
                 new HostAndPort("127.0.0.1", port),
