@@ -70,6 +70,7 @@ record TrainingWorkload(Path directory, Starter start) {
                 end(other);
             }
             TrainingClient.send(port, "FLUSHALL");
+            exerciseTls(port);
             TrainingClient.awaitWarmUp(port);
         });
     }
@@ -94,6 +95,33 @@ record TrainingWorkload(Path directory, Starter start) {
             TrainingClient.work(masterPort, WORK_BATCHES);
         }
         TrainingClient.send(port, "REPLICAOF NO ONE");
+    }
+
+    /** Makes the server connect to itself over TLS, which runs both sides of a handshake. */
+    private void exerciseTls(int port) throws IOException, InterruptedException {
+        int tlsPort = TrainingClient.freePort();
+        TrainingClient.send(
+                port, "CONFIG SET " + String.join(" ", tlsDirectives(tlsPort)), "REPLICAOF 127.0.0.1 " + tlsPort);
+        TimeUnit.MILLISECONDS.sleep(1500);
+        TrainingClient.send(port, "REPLICAOF NO ONE");
+    }
+
+    private List<String> withTls(List<String> arguments, int tlsPort) throws IOException {
+        List<String> all = new ArrayList<>(arguments);
+        for (String directive : tlsDirectives(tlsPort)) {
+            all.addAll(List.of(("--" + directive).split(" ", 2)));
+        }
+        return all;
+    }
+
+    private List<String> tlsDirectives(int tlsPort) throws IOException {
+        Path file = TrainingCertificate.in(directory);
+        return List.of(
+                "tls-port " + tlsPort,
+                "tls-cert-file " + file,
+                "tls-key-file " + file,
+                "tls-ca-cert-file " + file,
+                "tls-replication yes");
     }
 
     /** Exercises role changes, so that the first real failover is not slowed by class loading. */
@@ -125,12 +153,13 @@ record TrainingWorkload(Path directory, Starter start) {
         });
     }
 
-    /** Runs one manual and one automatic failover, with a second sentinel to vote. */
+    /** Runs one manual and one automatic failover over TLS, with a second sentinel to vote. */
     private void exerciseFailover(int port, int masterPort) throws IOException, InterruptedException {
         List<Process> others = new ArrayList<>();
         try {
-            others.add(start.start(Kind.SERVER, List.of(), serverArguments(masterPort)));
-            TrainingClient.awaitPong(others.getFirst(), masterPort);
+            int plainPort = TrainingClient.freePort();
+            others.add(start.start(Kind.SERVER, List.of(), withTls(serverArguments(plainPort), masterPort)));
+            TrainingClient.awaitPong(others.getFirst(), plainPort);
             others.add(start.start(Kind.SERVER, List.of(), replicaArguments(masterPort)));
             others.add(start.start(Kind.SENTINEL, List.of(), sentinelArguments(TrainingClient.freePort(), masterPort)));
             TimeUnit.MILLISECONDS.sleep(5000);
@@ -194,7 +223,7 @@ record TrainingWorkload(Path directory, Starter start) {
     }
 
     private List<String> replicaArguments(int masterPort) throws IOException {
-        List<String> arguments = new ArrayList<>(serverArguments(TrainingClient.freePort()));
+        List<String> arguments = withTls(serverArguments(TrainingClient.freePort()), TrainingClient.freePort());
         arguments.addAll(List.of("--replicaof", "127.0.0.1 " + masterPort));
         return arguments;
     }
@@ -204,7 +233,7 @@ record TrainingWorkload(Path directory, Starter start) {
                 directory.resolve("sentinel-" + port + ".conf"),
                 "port " + port + "\nbind 127.0.0.1\ndir " + directory + "\nsentinel monitor mymaster 127.0.0.1 "
                         + masterPort + " 1\n" + "sentinel down-after-milliseconds mymaster 500\n");
-        return List.of(config.toString(), "--sentinel");
+        return withTls(List.of(config.toString(), "--sentinel"), TrainingClient.freePort());
     }
 
     private List<String> clusterArguments(Kind kind) throws IOException {
