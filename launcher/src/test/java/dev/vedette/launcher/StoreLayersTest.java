@@ -18,6 +18,7 @@ class StoreLayersTest {
 
     /** From top to bottom. A package may use those after it. The root package is above all of them. */
     private static final List<String> LAYERS = List.of(
+            "migration",
             "sync",
             "load",
             "connection",

@@ -68,6 +68,8 @@ import dev.vedette.store.instance.Endpoints;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.load.DatasetLoader;
 import dev.vedette.store.memory.MemoryUse;
+import dev.vedette.store.migration.MigrationCommands;
+import dev.vedette.store.migration.SlotMigrations;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.Roles;
@@ -142,6 +144,7 @@ final class Families {
             ReplicationOutbox outbox,
             ControlAgent control,
             @Nullable ClusterMode cluster,
+            @Nullable SlotMigrations migrations,
             Executor aside) {
         List<List<Command>> families = new ArrayList<>(BEFORE_SORT);
         families.add(new SortCommands(collation).family());
@@ -195,7 +198,7 @@ final class Families {
                 new PersistenceCommands(dataset.persistence, saving, appendOnly, shutdown, scripting).family(),
                 new ReplicationCommands(instance, dataset, roles, failover, outbox, users, control).family(),
                 new ControlCommands(control).family(),
-                new ClusterCommands(cluster, dataset).family(List.of()),
+                new ClusterCommands(cluster, dataset).family(MigrationCommands.subcommands(migrations)),
                 ModuleCommands.FAMILY);
         return families;
     }

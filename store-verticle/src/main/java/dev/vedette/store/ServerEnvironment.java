@@ -4,6 +4,7 @@ import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.cluster.ControlPlane;
 import dev.vedette.store.cluster.MessageLinks;
 import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.connection.PeerLink;
 import dev.vedette.store.family.persistence.ShutdownPort;
 import dev.vedette.store.instance.Timers;
 import dev.vedette.wire.tls.Encryption;
@@ -50,6 +51,13 @@ public interface ServerEnvironment extends Timers, ShutdownPort {
     /** Returns the pub/sub links to other nodes. Called once, and only in cluster mode. */
     default MessageLinks messageLinks() {
         return MessageLinks.NONE;
+    }
+
+    /** Returns the source of links for slot migrations. Called once, and only in cluster mode. */
+    default PeerLink.Dialer peerLinks() {
+        return (node, failed) -> {
+            throw new UnsupportedOperationException("this server has no network");
+        };
     }
 
     /** Returns the TLS settings for the connection to the master, or null. */

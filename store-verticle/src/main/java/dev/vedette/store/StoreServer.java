@@ -33,6 +33,8 @@ import dev.vedette.store.keyspace.value.EmptyValues;
 import dev.vedette.store.load.DatasetLoader;
 import dev.vedette.store.memory.Eviction;
 import dev.vedette.store.memory.MemoryState;
+import dev.vedette.store.migration.MigrationHost;
+import dev.vedette.store.migration.SlotMigrations;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ProcessPauseGuard;
 import dev.vedette.store.role.ReplicaLocalExpiry;
@@ -98,6 +100,9 @@ public final class StoreServer {
 
     /** Null outside cluster mode. */
     public final @Nullable ClusterMode cluster;
+
+    /** Null outside cluster mode. */
+    final @Nullable SlotMigrations migrations;
 
     public final Saving saving;
     public final AppendOnlyFile appendOnly;
@@ -259,6 +264,19 @@ public final class StoreServer {
         if (cluster != null) {
             cluster.start();
         }
+        migrations = cluster == null
+                ? null
+                : SlotMigrations.start(new MigrationHost(
+                        instance,
+                        dataset,
+                        clients,
+                        memory.headroom,
+                        commands,
+                        dispatcher,
+                        agent,
+                        saving,
+                        snapshotEnvironment,
+                        environment.peerLinks()));
         commands.add(Families.of(
                 instance,
                 dataset,
@@ -285,6 +303,7 @@ public final class StoreServer {
                 records,
                 control,
                 cluster,
+                migrations,
                 environment::aside));
         for (ConfigLine line : config.renameLines()) {
             String refusal = commands.rename(line.words().get(1), line.words().get(2));

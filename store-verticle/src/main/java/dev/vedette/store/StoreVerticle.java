@@ -15,6 +15,8 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.ClientServer;
 import dev.vedette.store.connection.CurrentEncryption;
 import dev.vedette.store.connection.LocalClient;
+import dev.vedette.store.connection.PeerLink;
+import dev.vedette.store.connection.PeerSockets;
 import dev.vedette.store.connection.RelayLinks;
 import dev.vedette.store.connection.ServerConnections;
 import dev.vedette.store.family.persistence.Shutdown;
@@ -226,6 +228,11 @@ public final class StoreVerticle extends VerticleBase {
         }
 
         @Override
+        public PeerLink.Dialer peerLinks() {
+            return new PeerSockets(vertx, () -> encryption == null ? null : encryption.ofCluster());
+        }
+
+        @Override
         public @Nullable Encryption encryptionOfReplication() {
             return encryption == null ? null : encryption.ofReplication();
         }
@@ -294,6 +301,9 @@ public final class StoreVerticle extends VerticleBase {
             server.appendOnly.abandon();
             server.saving.cancel();
             server.snapshots.cancelAll();
+            if (server.migrations != null) {
+                server.migrations.failAll("the server has stopped");
+            }
             server.scripting.abort();
         }
     }

@@ -23,6 +23,7 @@ public final class MemoryClient implements Connection {
     private final RespDecoder decoder = new RespDecoder();
     private final Deque<byte[][]> unread = new ArrayDeque<>();
     private boolean closed;
+    private boolean running;
 
     MemoryClient(MemoryServer server) {
         this.server = server;
@@ -56,7 +57,19 @@ public final class MemoryClient implements Connection {
         return next();
     }
 
+    /** A command that blocks and completes at once resumes its own client, which must not dispatch it again. */
     private void run() {
+        if (!running) {
+            running = true;
+            try {
+                runUnread();
+            } finally {
+                running = false;
+            }
+        }
+    }
+
+    private void runUnread() {
         while (!unread.isEmpty() && !session.isBlocked() && !closed && !session.closing) {
             server.store.instance.clock.tick();
             byte[] encoded = RespEncoder.commandBytes(unread.getFirst());

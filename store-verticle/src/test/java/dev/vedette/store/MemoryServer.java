@@ -5,16 +5,19 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.connection.PeerLink;
 import dev.vedette.testkit.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** A store without sockets, on a virtual clock that begins at a fixed instant: what tests of commands run on. */
 public final class MemoryServer {
@@ -27,6 +30,9 @@ public final class MemoryServer {
 
     public final StoreServer store;
     public final Dispatcher dispatcher;
+
+    /** Connects to other servers for slot migrations. A test that begins one sets this first. */
+    public PeerLink.@Nullable Dialer dialer;
 
     /** A server with those lines of configuration; its change stream is open. */
     public MemoryServer(String... configuration) {
@@ -101,7 +107,7 @@ public final class MemoryServer {
     private record Due(long atMillis, long order, Runnable task) {}
 
     /** Virtual time; records for the replication verticle go nowhere. */
-    private static final class Environment implements ServerEnvironment {
+    private final class Environment implements ServerEnvironment {
 
         private final PriorityQueue<Due> timers =
                 new PriorityQueue<>(Comparator.comparingLong(Due::atMillis).thenComparingLong(Due::order));
@@ -132,6 +138,11 @@ public final class MemoryServer {
         @Override
         public void aside(Runnable task) {
             Thread.ofVirtual().start(task);
+        }
+
+        @Override
+        public PeerLink.Dialer peerLinks() {
+            return (node, failed) -> Objects.requireNonNull(dialer).open(node, failed);
         }
 
         @Override

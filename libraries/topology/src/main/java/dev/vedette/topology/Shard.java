@@ -10,6 +10,8 @@ import java.util.List;
  * @param inSync the copies that have every confirmed write, sorted; always includes the leader's
  * @param minInSync the size below which the in-sync set never shrinks
  * @param minOffset the replication offset at which the last slot import was complete
+ * @param leftovers slots of which the shard may hold keys that are not data: an unfinished or aborted import, or the original
+ *     of a committed export. A slot stays listed until the shard gains it, because a node may restart from old files.
  */
 public record Shard(
         String id,
@@ -20,7 +22,8 @@ public record Shard(
         List<Copy> inSync,
         int minInSync,
         SlotSet slots,
-        long minOffset) {
+        long minOffset,
+        SlotSet leftovers) {
 
     /** How far the shard has got with quorum mode. Only ENFORCED carries the guarantee. */
     public enum Phase {
@@ -39,7 +42,8 @@ public record Shard(
 
     /** Returns a shard without a slot, whose only copy is the leader's. */
     static Shard of(String id, long version, long epoch, Leader leader, Phase phase, int minInSync) {
-        return new Shard(id, version, epoch, leader, phase, List.of(leader.copy()), minInSync, SlotSet.EMPTY, 0);
+        return new Shard(
+                id, version, epoch, leader, phase, List.of(leader.copy()), minInSync, SlotSet.EMPTY, 0, SlotSet.EMPTY);
     }
 
     public boolean ledBy(String nodeId) {
@@ -52,22 +56,27 @@ public record Shard(
     }
 
     Shard withVersion(long value) {
-        return new Shard(id, value, epoch, leader, phase, inSync, minInSync, slots, minOffset);
+        return new Shard(id, value, epoch, leader, phase, inSync, minInSync, slots, minOffset, leftovers);
     }
 
     Shard withLeader(long newEpoch, Leader value) {
-        return new Shard(id, version, newEpoch, value, phase, inSync, minInSync, slots, minOffset);
+        return new Shard(id, version, newEpoch, value, phase, inSync, minInSync, slots, minOffset, leftovers);
     }
 
     Shard withInSync(Phase newPhase, List<Copy> copies, int minimum) {
-        return new Shard(id, version, epoch, leader, newPhase, copies, minimum, slots, minOffset);
+        return new Shard(id, version, epoch, leader, newPhase, copies, minimum, slots, minOffset, leftovers);
     }
 
     Shard withSlots(SlotSet value) {
-        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, value, minOffset);
+        return new Shard(
+                id, version, epoch, leader, phase, inSync, minInSync, value, minOffset, leftovers.minus(value));
+    }
+
+    Shard withLeftovers(SlotSet value) {
+        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, slots, minOffset, value);
     }
 
     Shard withMinOffset(long value) {
-        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, slots, value);
+        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, slots, value, leftovers);
     }
 }

@@ -41,6 +41,10 @@ final class SlotRules {
         requireNotMigrating(draft, SlotSet.of(mark.slot(), mark.slot()));
         unmark(draft, mark.slot(), mark.shardId());
         draft.marks.add(mark);
+        Shard shard = draft.shard(mark.shardId());
+        if (shard.leftovers().contains(mark.slot())) {
+            draft.put(shard.withLeftovers(shard.leftovers().minus(SlotSet.of(mark.slot(), mark.slot()))));
+        }
     }
 
     static void unmark(Draft draft, int slot, String shardId) {
@@ -74,12 +78,14 @@ final class SlotRules {
         draft.migrations.add(migration);
         // The new versions keep a repeated Begin from reviving the migration after an abort.
         draft.put(source);
-        draft.put(target);
+        draft.put(target.withLeftovers(target.leftovers().plus(migration.slots())));
     }
 
     static void commit(Draft draft, MapChange.CommitMigration change) {
         Migration migration = end(draft, change.id());
         take(draft, migration.slots());
+        Shard source = draft.shard(migration.sourceShardId());
+        draft.put(source.withLeftovers(source.leftovers().plus(migration.slots())));
         Shard target = draft.shard(migration.targetShardId());
         draft.put(target.withSlots(target.slots().plus(migration.slots()))
                 .withMinOffset(Math.max(target.minOffset(), change.targetOffset())));

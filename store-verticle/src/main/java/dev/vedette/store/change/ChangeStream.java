@@ -31,6 +31,12 @@ public final class ChangeStream {
         void record(byte[] bytes, int length, int streamBytes);
     }
 
+    /** Receives each command of a master's own changes, even while the stream is closed. The array is only lent. */
+    @FunctionalInterface
+    public interface Tap {
+        void command(byte[] array, int from, int to);
+    }
+
     private static final byte[] MULTI = "*1\r\n$5\r\nMULTI\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] EXEC = "*1\r\n$4\r\nEXEC\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NONE = new byte[0];
@@ -45,6 +51,7 @@ public final class ChangeStream {
     private int batchLength;
     private final Runnable onFirst;
     private @Nullable Recorder recorder;
+    private @Nullable Tap tap;
     private IntSupplier masterDatabase = () -> 0;
 
     private boolean muted;
@@ -84,6 +91,11 @@ public final class ChangeStream {
         masterDatabase = selectedByMaster;
     }
 
+    /** Sets or removes the tap. Set one only between commands. */
+    public void setTap(@Nullable Tap newTap) {
+        tap = newTap;
+    }
+
     /** On a replica, units are local writes: they go to the AOF but not into the replication stream. */
     public void setReplica(boolean isReplica) {
         replica = isReplica;
@@ -110,7 +122,11 @@ public final class ChangeStream {
 
     /** Returns whether commands should add their effects now. */
     public boolean wantsEffects() {
-        return isOpen() && !applyingMaster;
+        return collects() && !applyingMaster;
+    }
+
+    private boolean collects() {
+        return (open || tap != null) && !muted;
     }
 
     /** Returns the number of bytes produced so far. Unlike the offset, it includes local writes and never decreases. */
@@ -165,7 +181,7 @@ public final class ChangeStream {
 
     /** Adds a command that is already RESP-encoded, as received from a client. */
     public void addEncoded(int database, byte[] resp, int from, int length) {
-        if (!isOpen()) {
+        if (!collects()) {
             return;
         }
         ensureUnit(length);
@@ -176,7 +192,7 @@ public final class ChangeStream {
 
     /** Adds a command. */
     public void add(int database, Args args) {
-        if (!isOpen()) {
+        if (!collects()) {
             return;
         }
         header('*', args.count());
@@ -188,7 +204,7 @@ public final class ChangeStream {
 
     /** Adds a command. */
     public void add(int database, byte[]... words) {
-        if (!isOpen()) {
+        if (!collects()) {
             return;
         }
         header('*', words.length);
@@ -200,7 +216,7 @@ public final class ChangeStream {
 
     /**
      * Starts a command with the given number of arguments. Supply them with {@link #word} and finish with {@link #end}.
-     * The stream must be open.
+     * Requires {@link #wantsEffects}.
      */
     public void begin(int words) {
         header('*', words);
@@ -286,6 +302,9 @@ public final class ChangeStream {
     private void endStreamUnit(boolean wrap) {
         for (int i = 0; i < count; i++) {
             int start = i == 0 ? 0 : ends[i - 1];
+            if (tap != null) {
+                tap.command(unit, start, ends[i]);
+            }
             if (databases[i] != selected) {
                 select(databases[i]);
             }

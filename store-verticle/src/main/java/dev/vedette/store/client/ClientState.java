@@ -21,11 +21,13 @@ public final class ClientState {
     public final Tracking tracking;
     public final Pauses pauses;
     public final Migrations migrations;
+    public final HeldSlots heldSlots;
 
     public ClientState(Clock clock, Settings settings) {
         tracking = new Tracking(registry, clock, settings, commits);
         pauses = new Pauses(clock, registry);
         migrations = new Migrations(pauses);
+        heldSlots = new HeldSlots(pauses);
     }
 
     /** Removes the client's watches, subscriptions, tracking and monitoring. */

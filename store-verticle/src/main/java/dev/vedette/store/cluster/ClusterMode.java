@@ -55,7 +55,7 @@ public final class ClusterMode {
         state = new ClusterState(instance, dataset.replication, agent);
         changes = new MapChanges(state, agent, dispatcher, betweenCommands);
         relay = new MessageRelay(state, clients.pubSub, dataset.gate, links, betweenCommands);
-        Router router = new Router(state, commands, dataset.keyspace.database(0));
+        Router router = new Router(state, commands, dataset.keyspace.database(0), clients.heldSlots);
         lostSlots = new LostSlots(clients, commands, dispatcher.blocked(), router);
         dispatcher.setRouting(router);
     }

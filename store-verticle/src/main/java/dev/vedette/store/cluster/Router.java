@@ -3,6 +3,7 @@ package dev.vedette.store.cluster;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
+import dev.vedette.store.client.HeldSlots;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Routing;
 import dev.vedette.store.keyspace.Database;
@@ -28,6 +29,7 @@ final class Router implements Routing {
     private final ClusterState state;
     private final CommandTable<Command> commands;
     private final Database database;
+    private final HeldSlots heldSlots;
     private final CommandKeys keys = new CommandKeys();
     private final CommandKeys.Visitor addSlot = this::addSlot;
 
@@ -36,7 +38,8 @@ final class Router implements Routing {
     private boolean crossesSlots;
     private boolean onlyChannels;
 
-    Router(ClusterState state, CommandTable<Command> commands, Database database) {
+    Router(ClusterState state, CommandTable<Command> commands, Database database, HeldSlots heldSlots) {
+        this.heldSlots = heldSlots;
         this.state = state;
         this.commands = commands;
         this.database = database;
@@ -66,6 +69,9 @@ final class Router implements Routing {
                     "ERR Script attempted to execute a write command while the cluster is down and readonly";
                 default -> "ERR Script attempted to access a non local key in a cluster node";
             };
+        }
+        if (heldSlots.contains(slot)) {
+            return "ERR Script attempted to access an undeclared key in a slot that is being migrated";
         }
         if (slot < 0 || crossSlot) {
             return null;

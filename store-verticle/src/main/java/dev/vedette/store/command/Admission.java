@@ -5,6 +5,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.store.client.ClientState;
+import dev.vedette.store.client.HeldSlots;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;
@@ -76,6 +77,18 @@ final class Admission {
         return command;
     }
 
+    /**
+     * Returns whether the command must wait for a migration to hand over its slot. This comes before {@link #admit}, because
+     * the slot is still held for a moment after the map has given it away.
+     */
+    boolean awaitsHandover(Session session, Command command, Args args, long anyFlags) {
+        if (routing == null || !clients.heldSlots.isActive() || session.kind == Session.Kind.MASTER) {
+            return false;
+        }
+        routing.refusal(session, command, args, anyFlags);
+        return clients.heldSlots.postpones(session.slot);
+    }
+
     /** Returns false after rejecting the command. See {@link CommandChecks#refusal} for the parameters. */
     boolean admit(Session session, Command command, Args args, int commandBytes, long anyFlags, long commonFlags) {
         boolean fromMaster = session.kind == Session.Kind.MASTER;
@@ -93,6 +106,9 @@ final class Admission {
             refusal = accessControl.refusal(session, command, args, false);
             if (refusal == null && routing != null) {
                 String elsewhere = routing.refusal(session, command, args, anyFlags);
+                if (elsewhere == null && clients.heldSlots.contains(session.slot)) {
+                    elsewhere = HeldSlots.UNDECIDED;
+                }
                 if (elsewhere != null) {
                     reject(session, command, elsewhere, true);
                     return false;

@@ -3,6 +3,7 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.store.client.ClientState;
+import dev.vedette.store.client.HeldSlots;
 import dev.vedette.store.client.KeyWaits;
 import dev.vedette.store.client.Pauses;
 import dev.vedette.store.dataset.Dataset;
@@ -55,6 +56,7 @@ public final class BlockedClients {
     private final Dataset dataset;
     private final KeyWaits keyWaits;
     private final Pauses pauses;
+    private final HeldSlots heldSlots;
     private final CommitRounds commits;
     private final CommandTable<Command> commands;
     private final AccessControl accessControl;
@@ -83,6 +85,7 @@ public final class BlockedClients {
         this.dataset = dataset;
         this.keyWaits = clients.keyWaits;
         this.pauses = clients.pauses;
+        this.heldSlots = clients.heldSlots;
         this.commits = clients.commits;
         this.commands = commands;
         this.accessControl = accessControl;
@@ -227,7 +230,7 @@ public final class BlockedClients {
         cancel(retries.put(wait, clock.after(Math.clamp(delayMillis, 1, RETRY_MAX_MILLIS), () -> {
             retries.remove(wait);
             // The attempt may write.
-            if (pauses.postpones(true)) {
+            if (pauses.postpones(true) || heldSlots.contains(session.slot)) {
                 retryAfter(session, PAUSED_RETRY_MILLIS);
             } else {
                 keyWaits.keyAdded(onKeys.database(), onKeys.keys().getFirst().bytes());

@@ -349,13 +349,14 @@ public final class Call extends Request {
     }
 
     /**
-     * Returns whether setting this expiry time should delete the key immediately. Always false while loading, in
-     * import mode, and on a replica, which waits for its master's DEL.
+     * Returns whether setting this expiry time should delete the key immediately. Always false while loading, during
+     * an import, and on a replica, which waits for its master's DEL.
      */
     public boolean isDue(long expireAt) {
         return expireAt <= nowMillis()
                 && !dataset.persistence.loading
                 && !dataset.replication.isReplica()
+                && !fromMaster()
                 && !settings().importMode;
     }
 

@@ -162,6 +162,10 @@ public final class Dispatcher {
         if ((anyFlags & CommandFlag.BLOCKING.bit()) != 0) {
             instance.clock.tick();
         }
+        if (admission.awaitsHandover(session, command, args, anyFlags)) {
+            session.postponed = true;
+            return false;
+        }
         // A command without an encoded form may have arrived in several reads, so assume that it is large.
         int bytes = encoded == null ? Integer.MAX_VALUE : length;
         if (!admission.admit(session, command, args, bytes, anyFlags, commonFlags)) {

@@ -79,6 +79,12 @@ abstract class CommandFeed implements Connection {
         return false;
     }
 
+    /** Returns the error with which the feed stops before this command, or null to run it. */
+    @Nullable
+    String refusal(Args args) {
+        return null;
+    }
+
     /** Called on a protocol error. */
     abstract void broken(String error);
 
@@ -207,6 +213,11 @@ abstract class CommandFeed implements Connection {
 
     /** Executes a command. Returns false if it has to wait, or if it failed with a fatal error. */
     private boolean run(Args args) {
+        String refusal = refusal(args);
+        if (refusal != null) {
+            fatal = FailedCommand.of(args, refusal);
+            return false;
+        }
         judgedErrors = session().replies().errors();
         if (!dispatcher.dispatch(session(), args, null, 0, 0)) {
             return false;

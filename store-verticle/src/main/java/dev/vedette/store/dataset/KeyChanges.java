@@ -9,12 +9,14 @@ import dev.vedette.store.client.Watches;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.HashSlot;
 import dev.vedette.store.keyspace.KeyspaceListener;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.stats.ServerStats;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -36,6 +38,8 @@ public final class KeyChanges implements KeyspaceListener {
     private final ChangeStream changes;
     private final Settings settings;
     private final ServerStats stats;
+    private BitSet silentSlots = new BitSet();
+    private Runnable onEmptied = () -> {};
 
     KeyChanges(
             Watches watches,
@@ -54,6 +58,20 @@ public final class KeyChanges implements KeyspaceListener {
         this.stats = stats;
     }
 
+    /** Suppresses the keyspace events of these hash slots, whose keys a migration copies or deletes. */
+    public void setSilentSlots(BitSet slots) {
+        silentSlots = slots;
+    }
+
+    /** Sets the listener that runs before a database is flushed or replaced. */
+    public void onEmptied(Runnable listener) {
+        onEmptied = listener;
+    }
+
+    private boolean isSilent(byte[] key) {
+        return !silentSlots.isEmpty() && silentSlots.get(HashSlot.of(key));
+    }
+
     /** Publishes a keyspace event if notify-keyspace-events enables its class. */
     public void publish(NotifyClass notifyClass, String event, byte[] key, int database) {
         if ((settings.notifyBits & NotifyClass.OVERWRITES) == 0) {
@@ -65,14 +83,16 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Publishes an event for fields of a hash if notify-keyspace-events enables it. */
     public void publishFields(String event, byte[] key, int database, List<byte[]> fields) {
-        if ((settings.notifyBits & NotifyClass.HASH.bit()) != 0 && (settings.notifyBits & NotifyClass.SUBKEYS) != 0) {
+        if ((settings.notifyBits & NotifyClass.HASH.bit()) != 0
+                && (settings.notifyBits & NotifyClass.SUBKEYS) != 0
+                && !isSilent(key)) {
             FieldEvents.publish(pubSub, settings.notifyBits, event, key, database, fields);
         }
     }
 
     private void send(NotifyClass notifyClass, String event, byte[] key, int database) {
         int bits = settings.notifyBits;
-        if ((bits & notifyClass.bit()) == 0) {
+        if ((bits & notifyClass.bit()) == 0 || isSilent(key)) {
             return;
         }
         if ((bits & NotifyClass.KEYSPACE.bit()) != 0) {
@@ -115,6 +135,7 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Notifies WATCH, blocked clients and client tracking that a database is about to be flushed. */
     public void emptied(Database database) {
+        onEmptied.run();
         watches.databaseChanged(database, database);
         if (keyWaits.hasWaitsThatFailOnDelete()) {
             keyWaits.databaseEmptied(database.number());

@@ -177,7 +177,7 @@ final class DataSetCommands implements DataSetWriter {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private void command(byte[]... words) throws IOException {
+    void command(byte[]... words) throws IOException {
         header('*', words.length);
         for (byte[] word : words) {
             bulk(word, 0, word.length);
@@ -185,7 +185,12 @@ final class DataSetCommands implements DataSetWriter {
     }
 
     private void header(char type, long number) throws IOException {
-        raw(ascii(type + Long.toString(number) + "\r\n"));
+        if (buffer.length - length < Decimals.LENGTH_MAX + 3) {
+            flush(1);
+        }
+        buffer[length++] = (byte) type;
+        length = Decimals.write(number, buffer, length);
+        raw(LINE_END);
     }
 
     private void bulk(byte[] array, int offset, int count) throws IOException {

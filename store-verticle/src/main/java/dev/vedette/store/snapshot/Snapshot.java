@@ -5,7 +5,9 @@ import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.KeyspaceSnapshot;
 import dev.vedette.store.keyspace.SegmentVisitor;
 import dev.vedette.store.thread.Scheduling;
+import dev.vedette.wire.rdb.RdbSink;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -14,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +56,7 @@ final class Snapshot implements SegmentVisitor, Runnable {
     private final SnapshotEnvironment environment;
     private final DumpStyle style;
     private final SnapshotSink sink;
+    private final Function<RdbSink, DataSetWriter> writer;
     private final LongConsumer progress;
     private final Consumer<@Nullable Throwable> ended;
 
@@ -78,12 +82,14 @@ final class Snapshot implements SegmentVisitor, Runnable {
 
     private Snapshot(
             DumpStyle style,
+            Function<RdbSink, DataSetWriter> writer,
             SnapshotSink sink,
             SnapshotEnvironment environment,
             LongConsumer progress,
             Consumer<@Nullable Throwable> ended) {
         this.environment = environment;
         this.style = style;
+        this.writer = writer;
         this.sink = sink;
         this.progress = progress;
         this.ended = ended;
@@ -103,8 +109,23 @@ final class Snapshot implements SegmentVisitor, Runnable {
             SnapshotEnvironment environment,
             LongConsumer progress,
             Consumer<@Nullable Throwable> ended) {
-        Snapshot snapshot = new Snapshot(style, sink, environment, progress, ended);
+        Snapshot snapshot = new Snapshot(style, style::dataSet, sink, environment, progress, ended);
         snapshot.cut = keyspace.beginSnapshot(snapshot);
+        return snapshot;
+    }
+
+    /** Like {@link #of}, for the keys of some hash slots, which are written as {@link SlotCommands}. */
+    static Snapshot ofSlots(
+            Keyspace keyspace,
+            BitSet slots,
+            DumpStyle style,
+            SnapshotSink sink,
+            SnapshotEnvironment environment,
+            LongConsumer progress,
+            Consumer<@Nullable Throwable> ended) {
+        Snapshot snapshot = new Snapshot(
+                style, out -> new SlotCommands(new DataSetCommands(style, out)), sink, environment, progress, ended);
+        snapshot.cut = keyspace.beginSnapshot(snapshot, slots);
         return snapshot;
     }
 
@@ -219,7 +240,7 @@ final class Snapshot implements SegmentVisitor, Runnable {
     }
 
     private void encode() throws IOException, InterruptedException {
-        DataSetWriter out = style.dataSet((array, offset, length) -> {
+        DataSetWriter out = writer.apply((array, offset, length) -> {
             if (cancelled) {
                 throw new IOException("cancelled");
             }
