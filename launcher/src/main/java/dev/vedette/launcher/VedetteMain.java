@@ -9,12 +9,13 @@ import dev.vedette.launcher.cli.CliCommand;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.family.DemoCommand;
 import dev.vedette.launcher.node.Version;
+import dev.vedette.launcher.shards.ClusterCommand;
 import dev.vedette.wire.resp.RedisVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** {@code vedette}: the demo, the client, backup, restore, data file checks, conversion and AOT caches. */
+/** {@code vedette}: the demo, the client, cluster management, backup, restore, data file checks, conversion and AOT caches. */
 @Command(
         name = "vedette",
         mixinStandardHelpOptions = true,
@@ -22,6 +23,7 @@ import picocli.CommandLine.IVersionProvider;
         subcommands = {
             DemoCommand.class,
             CliCommand.class,
+            ClusterCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             CheckCommand.class,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The credentials, TLS settings and timeout for connecting to a server. Names follow redis-cli. */
-final class AccessOptions {
+public final class AccessOptions {
 
     /** An ACL user, or null for the default user, with its password, or null for none. */
     record Login(@Nullable String user, @Nullable String password) {
@@ -20,7 +20,10 @@ final class AccessOptions {
         }
     }
 
-    @Option(names = "--user", paramLabel = "USER", description = "ACL user. It needs SYNC or PSYNC, and REPLCONF.")
+    @Option(
+            names = "--user",
+            paramLabel = "USER",
+            description = "ACL user. A backup needs SYNC or PSYNC, and REPLCONF.")
     private @Nullable String user;
 
     @Option(
@@ -54,14 +57,43 @@ final class AccessOptions {
             description = "Give up when no data arrives for this long. Default: ${DEFAULT-VALUE}")
     int timeoutSeconds = 60;
 
+    private boolean inheritsPassword = true;
+
+    /** Creates the options for a plaintext connection without a password. */
+    public AccessOptions() {}
+
+    /** Returns options with the same timeout but other credentials and TLS settings. They ignore REDISCLI_AUTH. */
+    public AccessOptions with(
+            @Nullable String otherUser,
+            @Nullable Path otherPasswordFile,
+            boolean otherTls,
+            @Nullable Path otherCaFile,
+            @Nullable Path otherCertificate,
+            @Nullable Path otherKey) {
+        AccessOptions other = new AccessOptions();
+        other.user = otherUser;
+        other.passwordFile = otherPasswordFile;
+        other.inheritsPassword = false;
+        other.tls = otherTls;
+        other.caFile = otherCaFile;
+        other.certificate = otherCertificate;
+        other.key = otherKey;
+        other.timeoutSeconds = timeoutSeconds;
+        return other;
+    }
+
+    public int timeoutSeconds() {
+        return timeoutSeconds;
+    }
+
     /** Throws if the options contradict each other. */
-    void validate() throws ToolException {
+    public void validate() throws ToolException {
         require(timeoutSeconds > 0, "--timeout must be positive");
         require(tls || (caFile == null && certificate == null), "--cacert and --cert need --tls");
         require((certificate == null) == (key == null), "--cert and --key must be used together");
     }
 
-    static void require(boolean condition, String message) throws ToolException {
+    public static void require(boolean condition, String message) throws ToolException {
         if (!condition) {
             throw ToolException.usage(message);
         }
@@ -69,7 +101,7 @@ final class AccessOptions {
 
     Login serverLogin() throws ToolException {
         String given = secret(password, passwordFile);
-        String inherited = System.getenv().getOrDefault("REDISCLI_AUTH", "");
+        String inherited = inheritsPassword ? System.getenv().getOrDefault("REDISCLI_AUTH", "") : "";
         return new Login(user, given != null || inherited.isEmpty() ? given : inherited);
     }
 

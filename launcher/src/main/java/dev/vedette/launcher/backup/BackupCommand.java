@@ -1,14 +1,9 @@
 package dev.vedette.launcher.backup;
 
-import dev.vedette.wire.rdb.RdbFormatException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +33,7 @@ public final class BackupCommand extends Tool {
     public BackupCommand() {}
 
     @Override
-    int run(PrintWriter out) throws ToolException {
+    protected int run(PrintWriter out) throws ToolException {
         connection.validate();
         if (destination.toString().equals("-")) {
             throw ToolException.usage(
@@ -55,34 +50,14 @@ public final class BackupCommand extends Tool {
                 Connector connector = new Connector(connection);
                 ServerConnection server = connector.open()) {
             Path partial = staging.file("partial");
-            try (FileChannel channel = FileChannel.open(
-                    partial,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-                SnapshotDownload.run(server, channel);
-            }
-            RdbFile rdb = verify(partial, server);
-            rdb.addChecksum();
+            long keys = SnapshotDownload.to(partial, server, false).keys();
             DurableFiles.requireReplaceable(file, force);
             DurableFiles.publish(partial, file);
-            out.println("Backed up " + rdb.keys() + (rdb.keys() == 1 ? " key (" : " keys (") + rdb.bytes()
-                    + " bytes) from " + server.address() + " to " + file);
+            out.println("Backed up " + keys + (keys == 1 ? " key (" : " keys (") + Files.size(file) + " bytes) from "
+                    + server.address() + " to " + file);
             return 0;
         } catch (IOException failure) {
             throw ToolException.failed("cannot write " + file, failure);
-        }
-    }
-
-    private static RdbFile verify(Path partial, ServerConnection server) throws IOException, ToolException {
-        String damaged = "the snapshot from " + server.address() + " is damaged at offset ";
-        try {
-            RdbFile rdb = RdbScan.read(partial);
-            if (rdb.bytes() != Files.size(partial)) {
-                throw ToolException.damaged(damaged + rdb.bytes() + ": unexpected bytes after the end of the RDB data");
-            }
-            return rdb;
-        } catch (RdbFormatException invalid) {
-            throw ToolException.damaged(damaged + invalid.offset() + ": " + Verification.reason(invalid));
         }
     }
 }

@@ -61,7 +61,7 @@ public final class CheckCommand extends Tool {
     public CheckCommand() {}
 
     @Override
-    int run(PrintWriter out) throws ToolException {
+    protected int run(PrintWriter out) throws ToolException {
         AccessOptions.require(paths.isEmpty() != (source == null), "specify either a PATH or --source HOST:PORT");
         if (source != null) {
             AccessOptions.require(!fix && !force, "--fix and --force do not apply to --source");

@@ -29,11 +29,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Opens an authenticated connection to the server that the options select, directly or through Sentinel. */
-final class Connector implements AutoCloseable {
+public final class Connector implements AutoCloseable {
 
     private static final int DEFAULT_PORT = 6379;
     private static final int DEFAULT_SENTINEL_PORT = 26379;
-    static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");
+    /** Matches HOST or [IPv6] as group 1, and the optional port as group 2. */
+    public static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");
+
     private static final int CONNECT_MILLIS = 10_000;
     /** A sentinel replies at once, so an unresponsive one is skipped sooner than the timeout allows. */
     private static final int SENTINEL_SECONDS_MAX = 10;
@@ -44,15 +46,37 @@ final class Connector implements AutoCloseable {
     private final Context context;
     private final NetClient client;
 
+    /** Creates a connector for {@link #open(String, int)}. It leaves the process's log as it is. */
+    public Connector(AccessOptions access) throws ToolException {
+        this(ConnectionOptions.of("127.0.0.1", access), false);
+    }
+
     Connector(ConnectionOptions options) throws ToolException {
-        NodeLog log = new NodeLog("backup");
-        log.setLevel("warning");
-        ProcessLog.install(log);
+        this(options, true);
+    }
+
+    private Connector(ConnectionOptions options, boolean ownsLog) throws ToolException {
+        if (ownsLog) {
+            logOnlyWarnings();
+        }
         this.options = options;
         this.encryption = options.access.encryption();
         this.vertx = Vertx.vertx(NodeVertx.options(1));
         this.context = vertx.getOrCreateContext();
         this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
+    }
+
+    /** Installs a process log that drops the libraries' informational lines, and returns it. */
+    public static System.Logger logOnlyWarnings() {
+        NodeLog log = new NodeLog("backup");
+        log.setLevel("warning");
+        ProcessLog.install(log);
+        return log;
+    }
+
+    /** Connects and authenticates. The exception's message starts with the address. Thread-safe. */
+    public ServerConnection open(String host, int port) throws IOException, ToolException {
+        return open(host, port, options.access.serverLogin(), options.access.timeoutSeconds);
     }
 
     ServerConnection open() throws ToolException {

@@ -53,7 +53,7 @@ public final class ConvertCommand extends Tool {
     public ConvertCommand() {}
 
     @Override
-    int run(PrintWriter out) throws ToolException {
+    protected int run(PrintWriter out) throws ToolException {
         ServerVersion target = ServerVersion.parse(server);
         if (target == null) {
             throw ToolException.usage(

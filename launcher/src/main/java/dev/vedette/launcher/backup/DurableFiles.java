@@ -28,14 +28,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** File operations whose results survive a power loss. */
-final class DurableFiles {
+public final class DurableFiles {
 
     private static final DateTimeFormatter NAME_TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private DurableFiles() {}
 
-    static Path parent(Path file) {
+    public static Path parent(Path file) {
         return Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
     }
 
@@ -94,7 +94,7 @@ final class DurableFiles {
     }
 
     /** Fsyncs a finished file and renames it atomically, replacing any file of that name. */
-    static void publish(Path finished, Path target) throws IOException {
+    public static void publish(Path finished, Path target) throws IOException {
         Fsync.path(finished);
         Files.move(finished, target, ATOMIC_MOVE);
         Fsync.parentOf(target);

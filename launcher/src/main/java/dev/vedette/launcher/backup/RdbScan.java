@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Verifies the encoding and checksum of an RDB file and summarizes it. Holds one element in memory at a time. */
-final class RdbScan implements RdbVisitor {
+class RdbScan implements RdbVisitor {
 
     private final List<RdbFile.Range> replicationFields = new ArrayList<>();
     private boolean inReplicationField;
@@ -23,7 +23,7 @@ final class RdbScan implements RdbVisitor {
     private long keys;
     private int databases;
 
-    private RdbScan() {}
+    RdbScan() {}
 
     /**
      * Reads the RDB data at the start of the file.

@@ -58,7 +58,7 @@ public final class RestoreCommand extends Tool {
     public RestoreCommand() {}
 
     @Override
-    int run(PrintWriter out) throws ToolException {
+    protected int run(PrintWriter out) throws ToolException {
         Timeline timeline = new Timeline(until == null ? Timeline.END : Timeline.parse(until));
         ServerConfig config = settings.read();
         if (directory == null && !config.isGiven("dir")) {

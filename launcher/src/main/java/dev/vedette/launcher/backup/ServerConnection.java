@@ -14,10 +14,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A blocking connection to a server or sentinel. It applies backpressure, so a slow disk does not fill the heap. */
-final class ServerConnection implements AutoCloseable {
+public final class ServerConnection implements AutoCloseable {
 
     private static final int CHUNKS_AHEAD = 16;
-    private static final int REPLY_BYTES_MAX = 1 << 20;
+    private static final int REPLY_BYTES_MAX = 64 << 20;
     private static final int REPLY_PARTS_MAX = 100_000;
 
     private final NetSocket socket;
@@ -46,17 +46,28 @@ final class ServerConnection implements AutoCloseable {
         return connection;
     }
 
-    String address() {
+    public String address() {
         return address;
     }
 
-    void send(String... command) {
-        socket.write(RespEncoder.command(command));
+    /** Sends a command without waiting for its reply. Thread-safe. */
+    public void send(String... command) {
+        send(RespEncoder.command(command));
+    }
+
+    /** Sends encoded commands without waiting for their replies. */
+    public void send(Buffer commands) {
+        socket.write(commands);
     }
 
     /** Sends a command and returns its reply, which may be an error. */
-    Reply call(String... command) throws IOException {
+    public Reply call(String... command) throws IOException {
         send(command);
+        return reply();
+    }
+
+    /** Returns the next reply, which may be an error. */
+    public Reply reply() throws IOException {
         try {
             Reply reply = decoder.next();
             while (reply == null) {
@@ -70,7 +81,7 @@ final class ServerConnection implements AutoCloseable {
     }
 
     /** Returns the next bytes after the last reply. Fails at the end of the stream and after the timeout. */
-    Buffer read() throws IOException {
+    public Buffer read() throws IOException {
         Buffer rest = decoder.takeRest();
         return rest.length() > 0 ? rest : receive();
     }

@@ -1,50 +1,111 @@
 package dev.vedette.launcher.backup;
 
 import dev.vedette.bus.local.ReplicaProfile;
+import dev.vedette.info.InfoFields;
 import dev.vedette.replication.replica.TransferDecoder;
+import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
-/** Receives a point-in-time snapshot from a server through the replication protocol, without the stream that follows it. */
-final class SnapshotDownload implements TransferDecoder.Sink {
+/** Receives a point-in-time snapshot from a server through the replication protocol, and verifies it. */
+public final class SnapshotDownload implements TransferDecoder.Sink {
 
     private final List<Buffer> decoded = new ArrayList<>();
+
+    /** The replication offset of the snapshot, or -1 if the server did not report it. */
+    private long offset = -1;
+
+    private Buffer rest = Buffer.buffer();
+    private long keys;
 
     private SnapshotDownload() {}
 
     /**
-     * Writes the snapshot to the file.
+     * Writes the snapshot to a new file that only its owner can read, verifies it and adds a missing checksum.
      *
+     * @param follow whether the server should send its replication stream afterwards
      * @throws ToolException if the server or the connection fails
      * @throws IOException if the file cannot be written
      */
+    public static SnapshotDownload to(Path file, ServerConnection server, boolean follow)
+            throws IOException, ToolException {
+        SnapshotDownload download = new SnapshotDownload();
+        try (FileChannel channel = FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+            download.receive(server, channel, follow);
+        }
+        RdbFile rdb = verify(file, server);
+        rdb.addChecksum();
+        download.keys = rdb.keys();
+        return download;
+    }
+
+    /** Writes the snapshot to the file without verifying it. Throws like {@link #to}. */
     static void run(ServerConnection server, FileChannel file) throws IOException, ToolException {
-        SnapshotDownload sink = new SnapshotDownload();
+        new SnapshotDownload().receive(server, file, false);
+    }
+
+    public long keys() {
+        return keys;
+    }
+
+    /** Returns the replication offset at the snapshot point, or -1 if the server only allowed SYNC. */
+    public long offset() {
+        return offset;
+    }
+
+    /** Returns the first bytes of the replication stream, which arrived with the end of the snapshot. */
+    public Buffer rest() {
+        return rest;
+    }
+
+    private static RdbFile verify(Path partial, ServerConnection server) throws IOException, ToolException {
+        String damaged = "the snapshot from " + server.address() + " is damaged at offset ";
+        try {
+            RdbFile rdb = RdbScan.read(partial);
+            if (rdb.bytes() != Files.size(partial)) {
+                throw ToolException.damaged(damaged + rdb.bytes() + ": unexpected bytes after the end of the RDB data");
+            }
+            return rdb;
+        } catch (RdbFormatException invalid) {
+            throw ToolException.damaged(damaged + invalid.offset() + ": " + Verification.reason(invalid));
+        }
+    }
+
+    private void receive(ServerConnection server, FileChannel file, boolean follow) throws IOException, ToolException {
         TransferDecoder decoder = new TransferDecoder();
-        for (Buffer chunk = request(server); ; chunk = read(server, decoder)) {
-            decoder.feed(chunk, sink);
+        for (Buffer chunk = request(server, follow); ; chunk = read(server, decoder)) {
+            int end = decoder.feed(chunk, this);
             String error = decoder.error();
             if (error != null) {
                 throw ToolException.failed(
                         server.address() + " sent no snapshot: " + error.replaceFirst("^MASTER aborted.*?: ", ""));
             }
-            for (Buffer bytes : sink.decoded) {
+            for (Buffer bytes : decoded) {
                 DurableFiles.write(file, ByteBuffer.wrap(bytes.getBytes()));
             }
-            sink.decoded.clear();
+            decoded.clear();
             if (decoder.complete()) {
+                rest = chunk.slice(end, chunk.length());
                 return;
             }
         }
     }
 
     /** Requests a full sync and returns the first bytes of the transfer. */
-    private static Buffer request(ServerConnection server) throws ToolException {
+    private Buffer request(ServerConnection server, boolean follow) throws ToolException {
         try {
             // All settings are optional. Without the first, the server saves to its own disk before it sends.
             if (server.call("REPLCONF", "capa", "eof") instanceof Reply.Error error
@@ -52,10 +113,15 @@ final class SnapshotDownload implements TransferDecoder.Sink {
                 throw ToolException.failed(server.address()
                         + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
             }
-            server.call("REPLCONF", "rdb-only", "1");
+            if (!follow) {
+                server.call("REPLCONF", "rdb-only", "1");
+            }
             server.call("REPLCONF", "capa", ReplicaProfile.CAPABILITY);
             server.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
-            if (!(server.call("PSYNC", "?", "-1") instanceof Reply.Error error)) {
+            Reply reply = server.call("PSYNC", "?", "-1");
+            if (!(reply instanceof Reply.Error error)) {
+                String[] fullResync = String.valueOf(reply.text()).split(" ", -1);
+                offset = fullResync.length == 3 ? InfoFields.whole(fullResync[2], -1) : -1;
                 return server.read();
             }
             // Users that were set up for redis-cli --rdb may run only SYNC.

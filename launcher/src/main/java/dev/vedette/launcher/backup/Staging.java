@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * A private, hidden directory for unfinished files, on the same file system as their destination. It is deleted on close
  * and on SIGINT or SIGTERM.
  */
-final class Staging implements AutoCloseable {
+public final class Staging implements AutoCloseable {
 
     private final Path directory;
     private final Thread onSignal;
@@ -25,13 +25,13 @@ final class Staging implements AutoCloseable {
         return ".vedette-" + command + "-";
     }
 
-    static Staging in(Path destination, String command) throws IOException {
+    public static Staging in(Path destination, String command) throws IOException {
         Staging staging = new Staging(Files.createTempDirectory(destination, prefix(command)));
         Runtime.getRuntime().addShutdownHook(staging.onSignal);
         return staging;
     }
 
-    Path file(String name) {
+    public Path file(String name) {
         return directory.resolve(name);
     }
 

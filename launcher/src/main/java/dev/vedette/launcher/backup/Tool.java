@@ -22,13 +22,15 @@ import picocli.CommandLine.Spec;
             "3:A file, network or server error",
             "4:Refused as unsafe or impossible; nothing was changed"
         })
-abstract class Tool implements Callable<Integer> {
+public abstract class Tool implements Callable<Integer> {
 
     @Spec
     private @Nullable CommandSpec spec;
 
+    protected Tool() {}
+
     /** Runs the command and returns its exit status. */
-    abstract int run(PrintWriter out) throws ToolException;
+    protected abstract int run(PrintWriter out) throws ToolException;
 
     @Override
     public final Integer call() {
@@ -43,8 +45,13 @@ abstract class Tool implements Callable<Integer> {
 
     /** Prints the failure to standard error and returns its exit status. */
     final int report(ToolException failure) {
-        spec().commandLine().getErr().println("vedette " + spec().name() + ": " + failure.getMessage());
+        spec().commandLine().getErr().println("vedette " + commandName() + ": " + failure.getMessage());
         return failure.status();
+    }
+
+    /** Returns the command's name as typed after {@code vedette}. */
+    protected String commandName() {
+        return spec().name();
     }
 
     private CommandSpec spec() {

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 
 /** An expected failure of a command: a message for the operator and an exit status. */
-final class ToolException extends Exception {
+public final class ToolException extends Exception {
 
-    static final int DAMAGED = 1;
+    public static final int DAMAGED = 1;
     static final int USAGE = 2;
     static final int FAILED = 3;
     static final int REFUSED = 4;
@@ -21,28 +21,28 @@ final class ToolException extends Exception {
         this.status = status;
     }
 
-    static ToolException damaged(String message) {
+    public static ToolException damaged(String message) {
         return new ToolException(DAMAGED, message);
     }
 
-    static ToolException usage(String message) {
+    public static ToolException usage(String message) {
         return new ToolException(USAGE, message);
     }
 
     /** A file, network or server error. */
-    static ToolException failed(String message) {
+    public static ToolException failed(String message) {
         return new ToolException(FAILED, message);
     }
 
     /** Appends the OS error, and the file that it concerns unless the message names that already. */
-    static ToolException failed(String message, IOException cause) {
+    public static ToolException failed(String message, IOException cause) {
         String file = cause instanceof FileSystemException named ? named.getFile() : null;
         String where = file == null || message.endsWith(file) ? "" : file + ": ";
         return failed(message + ": " + where + ConfigurationFile.reason(cause));
     }
 
     /** The request is unsafe or cannot be honored. */
-    static ToolException refused(String message) {
+    public static ToolException refused(String message) {
         return new ToolException(REFUSED, message);
     }
 

@@ -10,6 +10,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
@@ -55,6 +56,20 @@ public final class DumpPayload {
             throw new AssertionError("writing to a byte array cannot fail", impossible);
         }
         return bytes.toByteArray();
+    }
+
+    /**
+     * Returns a payload for a value that is already serialized, as in an RDB file of this version.
+     *
+     * @param typeAndValue the type byte, followed by the value
+     */
+    @ApiStatus.Internal
+    public static byte[] wrap(byte[] typeAndValue, int version) {
+        int valueEnd = typeAndValue.length;
+        byte[] payload = Arrays.copyOf(typeAndValue, valueEnd + FOOTER_BYTES);
+        payload[valueEnd] = (byte) version;
+        LONG_LE.set(payload, valueEnd + 2, Crc64.update(0, payload, 0, valueEnd + 2));
+        return payload;
     }
 
     /**

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Parses an RDB file of any version up to {@link RdbFormat#VERSION_READ_MAX}, or from Valkey 9, and passes its contents
@@ -37,6 +38,7 @@ public final class RdbReader {
     private long expireAtMillis = -1;
     private long idleSeconds = -1;
     private int frequency = -1;
+    private long valuePosition;
     private final List<OpaqueData.KeyMetadata> keyMetadata = new ArrayList<>();
 
     /** Creates a reader that verifies the checksum. */
@@ -65,6 +67,12 @@ public final class RdbReader {
      */
     public long position() {
         return in.position();
+    }
+
+    /** Returns the position at which the value of the last key other than a string starts, just after the key. */
+    @ApiStatus.Internal
+    public long valuePosition() {
+        return valuePosition;
     }
 
     /** Returns the RDB version, or 0 before the header has been read. */
@@ -231,6 +239,7 @@ public final class RdbReader {
     }
 
     private void value(int type, byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
+        valuePosition = in.position();
         while (!keyMetadata.isEmpty()) {
             OpaqueData.KeyMetadata skipped = keyMetadata.removeFirst();
             try {

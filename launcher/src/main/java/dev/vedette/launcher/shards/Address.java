@@ -1,0 +1,47 @@
+package dev.vedette.launcher.shards;
+
+import dev.vedette.launcher.backup.AccessOptions;
+import dev.vedette.launcher.backup.Connector;
+import dev.vedette.launcher.backup.ToolException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+
+/** A node's client address. */
+record Address(String host, int port) {
+
+    private static final int DEFAULT_PORT = 6379;
+
+    /** Parses HOST, HOST:PORT or [IPv6]:PORT. */
+    static Address parse(String text) throws ToolException {
+        Matcher parts = Connector.HOST_AND_PORT.matcher(text);
+        AccessOptions.require(parts.matches(), "invalid address '" + text + "': use HOST:PORT or [IPv6]:PORT");
+        int port = parts.group(2) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(2));
+        AccessOptions.require(port > 0 && port <= 65535, "invalid port in '" + text + "'");
+        return new Address(parts.group(1).replaceAll("[\\[\\]]", ""), port);
+    }
+
+    static List<Address> parse(List<String> texts) throws ToolException {
+        List<Address> addresses = new ArrayList<>();
+        for (String text : texts) {
+            addresses.add(parse(text));
+        }
+        return addresses;
+    }
+
+    /** Returns the host's IP address, or its name if that cannot be resolved. */
+    String ip() {
+        try {
+            return InetAddress.getAllByName(host)[0].getHostAddress();
+        } catch (UnknownHostException unknown) {
+            return host;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+}

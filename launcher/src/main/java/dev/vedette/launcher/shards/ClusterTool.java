@@ -1,0 +1,49 @@
+package dev.vedette.launcher.shards;
+
+import dev.vedette.launcher.backup.AccessOptions;
+import dev.vedette.launcher.backup.Connector;
+import dev.vedette.launcher.backup.Tool;
+import dev.vedette.launcher.backup.ToolException;
+import java.io.PrintWriter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The connection options and exit statuses that the cluster commands share. */
+@Command(
+        exitCodeList = {
+            "0:Success",
+            "1:The cluster has problems, or a backup is damaged",
+            "2:Invalid arguments",
+            "3:A file, network or server error",
+            "4:Refused as unsafe or impossible; nothing was changed"
+        })
+abstract class ClusterTool extends Tool {
+
+    static final String ANY_NODE = "Any node of the cluster.";
+
+    @Mixin
+    final AccessOptions access = new AccessOptions();
+
+    @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
+    boolean help;
+
+    /** Receives the libraries' warnings. */
+    System.Logger log = System.getLogger("vedette");
+
+    /** Runs the command and returns its exit status. */
+    abstract int run(Nodes nodes, PrintWriter out) throws ToolException;
+
+    @Override
+    protected final int run(PrintWriter out) throws ToolException {
+        log = Connector.logOnlyWarnings();
+        try (Nodes nodes = new Nodes(access)) {
+            return run(nodes, out);
+        }
+    }
+
+    @Override
+    protected final String commandName() {
+        return "cluster " + super.commandName();
+    }
+}

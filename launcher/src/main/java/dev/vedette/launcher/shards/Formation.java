@@ -1,0 +1,109 @@
+package dev.vedette.launcher.shards;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.launcher.backup.AccessOptions;
+import dev.vedette.launcher.backup.ToolException;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Joins empty nodes to a cluster and gives them their roles. */
+final class Formation {
+
+    private final Nodes nodes;
+    /** The nodes that {@link #inspect} has accepted. */
+    private final Map<Address, Member> newcomers = new LinkedHashMap<>();
+
+    Formation(Nodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /**
+     * Returns the node as it reports itself, and throws unless it is alone and empty.
+     *
+     * @param cluster a cluster of which the node may already be a member, or null
+     */
+    Member inspect(Address address, @Nullable Layout cluster) throws ToolException {
+        Layout seen = nodes.layout(address);
+        Member self = seen.self();
+        for (Member other : newcomers.values()) {
+            AccessOptions.require(!other.id().equals(self.id()), other + " and " + self + " are the same node");
+        }
+        if (cluster == null || cluster.byId(self.id()) == null) {
+            if (seen.members().size() > 1) {
+                throw ToolException.refused(address + " already belongs to " + (cluster == null ? "a" : "another")
+                        + " cluster; remove it there, or run CLUSTER RESET on it");
+            }
+            if (!self.slots().isEmpty() || !nodes.info(address).text("db0").isEmpty()) {
+                throw ToolException.refused(address + " is not empty; run FLUSHALL and CLUSTER RESET on it");
+            }
+        }
+        newcomers.put(address, self);
+        return self;
+    }
+
+    /** Introduces the inspected nodes to a member, and waits until they all know each other. */
+    void join(Address member) throws ToolException {
+        Layout before = nodes.layout(member);
+        for (Member node : newcomers.values()) {
+            if (before.byId(node.id()) == null) {
+                nodes.call(
+                        member,
+                        "CLUSTER",
+                        "MEET",
+                        node.address().ip(),
+                        Integer.toString(node.address().port()),
+                        Integer.toString(node.clusterPort()));
+            }
+        }
+        nodes.await(() -> {
+            for (Address address : Stream.concat(Stream.of(member), newcomers.keySet().stream())
+                    .toList()) {
+                Layout seen = nodes.layout(address);
+                for (Member node : newcomers.values()) {
+                    if (seen.byId(node.id()) == null || seen.byId(before.self().id()) == null) {
+                        return address + " does not see all other nodes. Check that their cluster ports are reachable,"
+                                + " and read the nodes' logs.";
+                    }
+                }
+            }
+            return null;
+        });
+    }
+
+    void replicate(Address master, List<Address> replicas) throws ToolException {
+        String masterId = Objects.requireNonNull(newcomers.get(master)).id();
+        for (Address replica : replicas) {
+            nodes.call(replica, "CLUSTER", "REPLICATE", masterId);
+        }
+    }
+
+    /** Waits until the shard serves its slots and its replicas are synchronized. */
+    void awaitReady(Address master, List<Address> replicas) throws ToolException {
+        nodes.await(() -> {
+            for (Address replica : replicas) {
+                if (!nodes.info(replica).text("master_link_status").equals("up") || !nodes.isClusterUp(replica)) {
+                    return replica + " has not synchronized with its master " + master;
+                }
+            }
+            InfoFields info = nodes.info(master);
+            if (!Set.of("", "ok").contains(info.text("quorum_status"))) {
+                return master + " has no write quorum. " + info.text("quorum_blocked_advice");
+            }
+            return nodes.isClusterUp(master) ? null : master + " reports that the cluster is down";
+        });
+    }
+
+    /** Warns if one host's failure would take out a master together with a replica. */
+    static void warnOfSharedHosts(List<List<Address>> shards, PrintWriter out) {
+        if (shards.stream()
+                .anyMatch(shard -> shard.stream().map(Address::ip).distinct().count() < shard.size())) {
+            out.println("Warning: some nodes of one shard are on the same host.");
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.vedette.launcher.shards;
+
+import dev.vedette.launcher.backup.ToolException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks that every slot has a reachable master and that no slot is moving key by key. */
+final class StableCluster {
+
+    /** The states of CLUSTER MIGRATION STATUS in which a migration has ended. */
+    static final Set<String> ENDED = Set.of("completed", "failed", "canceled");
+
+    private StableCluster() {}
+
+    /** Returns each master that owns slots as it reports itself, which is authoritative for the keys that it holds. */
+    static List<Member> require(Nodes nodes, Layout layout) throws ToolException {
+        List<Member> masters = new ArrayList<>();
+        for (Member master : layout.masters()) {
+            if (master.isFailed() && master.slots().isEmpty()) {
+                continue;
+            }
+            if (master.isFailed()) {
+                throw ToolException.refused("the master " + master + " is down");
+            }
+            Member own = nodes.layout(master.address()).self();
+            if (!own.id().equals(master.id())) {
+                throw ToolException.refused(master + " is node " + own.shortId() + ", but the cluster expects node "
+                        + master.shortId() + " there");
+            }
+            if (!own.openSlots().isEmpty()) {
+                throw ToolException.refused(
+                        master + " is moving slot " + own.openSlots().first()
+                                + " key by key; wait for that, or run: redis-cli --cluster fix " + master);
+            }
+            if (!own.slots().isEmpty()) {
+                masters.add(own);
+            }
+        }
+        if (!layout.unassigned().isEmpty()) {
+            throw ToolException.refused("no node owns the slots " + Table.slots(layout.unassigned())
+                    + "; run 'vedette cluster create' or 'redis-cli --cluster fix'");
+        }
+        return masters;
+    }
+
+    /** Returns the fields of the node's migrations in progress. Empty for a server without CLUSTER MIGRATION. */
+    static List<Map<String, String>> migrations(Nodes nodes, Address node) throws ToolException {
+        return nodes.send(node, "CLUSTER", "MIGRATION", "STATUS", "ALL").elements().stream()
+                .map(Nodes::fields)
+                .filter(task -> !ENDED.contains(task.getOrDefault("state", "")))
+                .toList();
+    }
+}

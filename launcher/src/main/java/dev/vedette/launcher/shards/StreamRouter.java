@@ -1,0 +1,101 @@
+package dev.vedette.launcher.shards;
+
+import dev.vedette.launcher.backup.ToolException;
+import dev.vedette.syntax.ByteText;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Sends each command of a master's replication stream to the shard that owns its keys. One thread. */
+final class StreamRouter {
+
+    /** Finds a command's keys. */
+    @FunctionalInterface
+    interface KeyFinder {
+        /** Returns the keys, or none for a command that has none. */
+        List<byte[]> keysOf(byte[][] command) throws ToolException;
+    }
+
+    /** Commands that change no data. A transaction is applied command by command. */
+    private static final Set<String> SKIPPED = Set.of("ping", "replconf", "multi", "exec", "publish", "spublish");
+
+    private final Address source;
+    private final boolean onlySource;
+    private final ClusterWriter writer;
+    private final KeyFinder finder;
+    private String database = "0";
+
+    /** @param onlySource true if this master has the source's whole dataset */
+    StreamRouter(Address source, boolean onlySource, ClusterWriter writer, KeyFinder finder) {
+        this.source = source;
+        this.onlySource = onlySource;
+        this.writer = writer;
+        this.finder = finder;
+    }
+
+    void route(byte[][] command) throws ToolException {
+        String name = ByteText.of(command[0]).toLowerCase(Locale.ROOT);
+        if (SKIPPED.contains(name)) {
+            return;
+        }
+        switch (name) {
+            case "select" -> database = ByteText.of(command[command.length - 1]);
+            case "function" -> function(command);
+            case "script" -> writer.sendToAll(command);
+            case "flushall", "flushdb" -> {
+                require(onlySource, command, "it flushed one shard");
+                if (name.equals("flushall") || database.equals("0")) {
+                    writer.sendToAll(command);
+                }
+            }
+            default -> {
+                require(database.equals("0"), command, "a cluster has only database 0, not " + database);
+                write(name, command);
+            }
+        }
+    }
+
+    /** Every master of a source cluster repeats a change of the libraries, so it must be harmless to apply again. */
+    private void function(byte[][] command) throws ToolException {
+        String action = command.length < 2 ? "" : ByteText.of(command[1]).toLowerCase(Locale.ROOT);
+        if (action.equals("load")) {
+            writer.loadLibrary(command[command.length - 1]);
+        } else {
+            require(onlySource, command, "each shard has its own libraries");
+            writer.sendToAll(command);
+        }
+    }
+
+    private void write(String name, byte[][] command) throws ToolException {
+        switch (name) {
+            case "del", "unlink" -> {
+                for (int i = 1; i < command.length; i++) {
+                    writer.send(ClusterWriter.slotOf(command[i]), command[0], command[i]);
+                }
+            }
+            // MSETNX is in the stream only if it has set all its keys.
+            case "mset", "msetnx" -> {
+                for (int i = 1; i + 1 < command.length; i += 2) {
+                    writer.send(
+                            ClusterWriter.slotOf(command[i]), ClusterWriter.ascii("SET"), command[i], command[i + 1]);
+                }
+            }
+            default -> {
+                int[] slots = finder.keysOf(command).stream()
+                        .mapToInt(ClusterWriter::slotOf)
+                        .distinct()
+                        .toArray();
+                require(slots.length > 0, command, "the cluster does not know this command or its keys");
+                require(slots.length == 1, command, "its keys are in different slots; give them a common hash tag");
+                writer.send(slots[0], command);
+            }
+        }
+    }
+
+    private void require(boolean condition, byte[][] command, String reason) throws ToolException {
+        if (!condition) {
+            throw ToolException.failed(
+                    "cannot import " + ClusterWriter.describe(command) + " from " + source + ": " + reason);
+        }
+    }
+}
