@@ -47,13 +47,15 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     }
 
     private final Sender sender;
+    private final int timeoutFactor;
     private final Map<RaftPeerId, Voter> peers = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<Buffer>> inFlight = new ConcurrentHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean open;
 
-    CarrierRpc(Sender sender) {
+    CarrierRpc(Sender sender, int timeoutFactor) {
+        this.timeoutFactor = timeoutFactor;
         this.sender = sender;
     }
 
@@ -122,7 +124,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
         if (!open || to == null) {
             throw new IOException("not connected");
         }
-        long timeoutMs = kind == Envelope.Kind.INSTALL_SNAPSHOT ? SNAPSHOT_TIMEOUT_MS : TIMEOUT_MS;
+        long timeoutMs = timeoutFactor * (kind == Envelope.Kind.INSTALL_SNAPSHOT ? SNAPSHOT_TIMEOUT_MS : TIMEOUT_MS);
         CompletableFuture<Buffer> reply = sender.send(to, kind, Buffer.buffer(request.toByteArray()), timeoutMs);
         long thread = Thread.currentThread().threadId();
         inFlight.put(thread, reply);

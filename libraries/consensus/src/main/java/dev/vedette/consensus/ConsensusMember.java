@@ -52,6 +52,7 @@ public final class ConsensusMember {
     private final Workers workers;
     private final Lifecycle lifecycle;
     private final AtomicBoolean refreshQueued = new AtomicBoolean();
+    private final ElectionBackoff backoff = new ElectionBackoff();
     private String address;
     private @Nullable ClusterMap map;
     private VoterStatus status = VoterStatus.inactive(null);
@@ -369,6 +370,10 @@ public final class ConsensusMember {
 
     private void tick() {
         refresh();
+        lifecycle.timeoutFactor = backoff.update(
+                status.term(),
+                status.role() == Role.FOLLOWER && status.leader() != null,
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         if (closed || System.nanoTime() - maintainedNs < MAINTENANCE_PERIOD_NS) {
             return;
         }
@@ -389,8 +394,11 @@ public final class ConsensusMember {
                 known.forEach(voter -> checkMembership(voter, state));
             }
         }
-        boolean stopped = replica == null ? state.error() != null && !state.damaged() : !replica.isRunning();
-        if (stopped && !restarting) {
+        // Ratis reads its timeouts only when it starts.
+        boolean needsRestart = replica == null
+                ? state.error() != null && !state.damaged()
+                : !replica.isRunning() || replica.timeoutFactor != lifecycle.timeoutFactor;
+        if (needsRestart && !restarting) {
             restarting = true;
             workers.run(lifecycle::open).onComplete(done -> restarting = false);
         }

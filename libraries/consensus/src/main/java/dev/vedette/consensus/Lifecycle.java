@@ -42,6 +42,9 @@ final class Lifecycle {
     private volatile State state = State.spare("");
     private boolean closed;
 
+    /** The factor for the election timeouts, from the next start of Ratis on. */
+    volatile int timeoutFactor = 1;
+
     /**
      * Creates the lifecycle without touching the directory.
      *
@@ -146,7 +149,13 @@ final class Lifecycle {
 
     private RaftReplica newReplica(String id, Founding founding, boolean fresh) throws IOException {
         return new RaftReplica(
-                directory.path(), id, founding, fresh, senders.apply(Payloads.groupId(founding)), changed);
+                directory.path(),
+                id,
+                founding,
+                fresh,
+                timeoutFactor,
+                senders.apply(Payloads.groupId(founding)),
+                changed);
     }
 
     private void run(String id, Founding founding, RaftReplica replica) {

@@ -43,6 +43,9 @@ final class RaftReplica {
 
     private static final long UNRESPONSIVE_MS = 1_000;
 
+    /** The factor from {@link ElectionBackoff} with which Ratis was started. */
+    final int timeoutFactor;
+
     private final RaftServer server;
     private final RaftServer.Division division;
     private final CarrierRpc transport;
@@ -59,7 +62,13 @@ final class RaftReplica {
      * @param changed called on any thread when the map or the status may have changed
      */
     RaftReplica(
-            Path directory, String selfId, Founding founding, boolean fresh, CarrierRpc.Sender sender, Runnable changed)
+            Path directory,
+            String selfId,
+            Founding founding,
+            boolean fresh,
+            int timeoutFactor,
+            CarrierRpc.Sender sender,
+            Runnable changed)
             throws IOException {
         RatisSettings.silenceLogging();
         String groupId = Payloads.groupId(founding);
@@ -70,7 +79,8 @@ final class RaftReplica {
             RaftFiles.verify(groupDirectory);
         }
         AcknowledgedIndex bound = AcknowledgedIndex.open(RaftFiles.acknowledgedIndex(groupDirectory));
-        CarrierRpc rpc = new CarrierRpc(sender);
+        CarrierRpc rpc = new CarrierRpc(sender, timeoutFactor);
+        this.timeoutFactor = timeoutFactor;
         acknowledged = bound;
         transport = rpc;
         machine = new MapStateMachine(founding.map(), new MapStateMachine.Observer() {
@@ -94,7 +104,7 @@ final class RaftReplica {
                 .setGroup(group)
                 .setOption(StartupOption.RECOVER)
                 .setStateMachine(machine)
-                .setProperties(RatisSettings.properties(directory))
+                .setProperties(RatisSettings.properties(directory, timeoutFactor))
                 .setParameters(CarrierRpcType.parameters(rpc))
                 .build();
         try {
@@ -148,7 +158,7 @@ final class RaftReplica {
         for (Voter voter : voters) {
             if (voter.id().equals(leaderId)) {
                 leader = voter;
-            } else if (leads && transport.sinceLastReplyMs(voter.id()) > UNRESPONSIVE_MS) {
+            } else if (leads && transport.sinceLastReplyMs(voter.id()) > UNRESPONSIVE_MS * timeoutFactor) {
                 unresponsive.put(voter.id(), transport.sinceLastReplyMs(voter.id()));
             }
         }

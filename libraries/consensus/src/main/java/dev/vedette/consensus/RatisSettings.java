@@ -22,9 +22,9 @@ final class RatisSettings {
     static final SizeInBytes MAX_BATCH = SizeInBytes.valueOf("512KB");
 
     /** The leader sends a heartbeat every half of this time. */
-    private static final int ELECTION_TIMEOUT_MIN_MS = 250;
+    private static final long ELECTION_TIMEOUT_MIN_MS = 250;
 
-    private static final int ELECTION_TIMEOUT_MAX_MS = 400;
+    private static final long ELECTION_TIMEOUT_MAX_MS = 400;
     private static final int ENTRIES_PER_SNAPSHOT = 1024;
 
     /** The field keeps the logger, and so its level, from being garbage collected. */
@@ -42,20 +42,20 @@ final class RatisSettings {
         }
     }
 
-    static RaftProperties properties(Path directory) {
+    static RaftProperties properties(Path directory, int timeoutFactor) {
         RaftProperties p = new RaftProperties();
         RaftConfigKeys.Rpc.setType(p, new CarrierRpcType());
         RaftServerConfigKeys.setStorageDir(p, List.of(directory.toFile()));
 
-        Rpc.setTimeoutMin(p, ms(ELECTION_TIMEOUT_MIN_MS));
-        Rpc.setTimeoutMax(p, ms(ELECTION_TIMEOUT_MAX_MS));
+        Rpc.setTimeoutMin(p, ms(ELECTION_TIMEOUT_MIN_MS * timeoutFactor));
+        Rpc.setTimeoutMax(p, ms(ELECTION_TIMEOUT_MAX_MS * timeoutFactor));
         Rpc.setSleepTime(p, ms(50));
         LeaderElection.setPreVote(p, true);
         // By default a leader that lost its majority sits out for 10 s, even if only it has the newest entries.
-        LeaderElection.setLeaderStepDownWaitTime(p, ms(ELECTION_TIMEOUT_MAX_MS));
+        LeaderElection.setLeaderStepDownWaitTime(p, ms(ELECTION_TIMEOUT_MAX_MS * timeoutFactor));
         // By default Ratis shuts down after a process pause of one minute.
         RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
-        RaftServerConfigKeys.setStagingTimeout(p, ms(5_000));
+        RaftServerConfigKeys.setStagingTimeout(p, ms(5_000L * timeoutFactor));
         // Changes are idempotent, and each attempt has its own call id.
         RaftServerConfigKeys.RetryCache.setExpiryTime(p, ms(5_000));
 

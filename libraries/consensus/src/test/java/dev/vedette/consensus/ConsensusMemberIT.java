@@ -197,6 +197,13 @@ class ConsensusMemberIT {
     }
 
     @Test
+    void electsALeaderWhenVotesTakeLongerThanTheElectionTimeout() {
+        group.delayVotes(450);
+        group.found("a", "b", "c");
+        group.commit("a", addSlot(0));
+    }
+
+    @Test
     void aVoterIsFoundAtANewAddress() throws IOException {
         group.found("a", "b", "c");
         group.stop("c");

@@ -15,6 +15,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 
 /** Members in one JVM, connected by a carrier that can be partitioned. A member's name is its address. */
 final class TestGroup implements AutoCloseable {
@@ -36,6 +39,7 @@ final class TestGroup implements AutoCloseable {
     private final Map<String, ConsensusMember> members = new ConcurrentHashMap<>();
     private final Map<String, ClusterMap> maps = new ConcurrentHashMap<>();
     private volatile Set<String> isolated = Set.of();
+    private volatile long voteDelayMs;
 
     TestGroup(Path home) {
         this.home = home;
@@ -75,7 +79,31 @@ final class TestGroup implements AutoCloseable {
             return Promise.<Buffer>promise().future();
         }
         ConsensusMember target = members.get(to);
-        return target == null ? Future.failedFuture("connection refused") : target.receive(request);
+        if (target == null) {
+            return Future.failedFuture("connection refused");
+        }
+        // A pre-vote is quick, because it needs no fsync.
+        long delayMs = voteDelayMs > 0 && isVote(request) ? voteDelayMs : 0;
+        return target.receive(request)
+                .compose(reply -> delayMs == 0
+                        ? Future.succeededFuture(reply)
+                        : vertx.timer(delayMs).map(reply));
+    }
+
+    private static boolean isVote(Buffer request) {
+        Envelope envelope = Envelope.decode(request);
+        try {
+            return envelope.kind() == Envelope.Kind.REQUEST_VOTE
+                    && !RequestVoteRequestProto.parseFrom(envelope.payload().getBytes())
+                            .getPreVote();
+        } catch (IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        }
+    }
+
+    /** Delays the reply to each vote, as a slow disk does. */
+    void delayVotes(long millis) {
+        voteDelayMs = millis;
     }
 
     void stop(String... names) {
