@@ -18,6 +18,7 @@ import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
 import dev.vedette.launcher.system.StateFileLock;
+import dev.vedette.sentinel.cluster.ClusterPortException;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
@@ -175,6 +176,10 @@ public final class ServerMain {
         for (Throwable reason = cause; reason != null; reason = reason.getCause()) {
             if (reason instanceof FatalConfigException fatal) {
                 report(fatal);
+                exit(1);
+            }
+            if (reason instanceof ClusterPortException) {
+                log.log(Level.WARNING, String.valueOf(reason.getMessage()));
                 exit(1);
             }
             if (reason instanceof DataNotLoadedException) {

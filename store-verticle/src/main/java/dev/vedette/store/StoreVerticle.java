@@ -1,5 +1,6 @@
 package dev.vedette.store;
 
+import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
@@ -314,6 +315,12 @@ public final class StoreVerticle extends VerticleBase {
         if (server != null) {
             server.dataset.keyspace.release();
         }
+    }
+
+    /** Returns this store for the voter of a cluster-mode server. Call it after the deployment. */
+    @ApiStatus.Internal
+    public ClusterNode clusterNode() {
+        return new VoterView(context, server(), Objects.requireNonNull(encryption, "not started"));
     }
 
     private StoreServer server() {

@@ -1,6 +1,7 @@
 package dev.vedette.launcher.cluster;
 
 import com.hazelcast.cluster.Address;
+import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
@@ -18,6 +19,9 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -198,6 +202,19 @@ public final class ClusterMember {
     /** Returns the address at which other members reach this one. */
     public String host() {
         return hazelcast.getCluster().getLocalMember().getAddress().getHost();
+    }
+
+    /** Returns the {@code host:port} of each member that runs a server, sorted. Reads local state only. */
+    public List<String> servers() {
+        List<String> servers = new ArrayList<>();
+        for (Member member : hazelcast().getCluster().getMembers()) {
+            String node = member.getAttribute(NodeStatus.MEMBER_ATTRIBUTE);
+            if (node != null) {
+                servers.add(node.lastIndexOf(':') == 0 ? member.getAddress().getHost() + node : node);
+            }
+        }
+        Collections.sort(servers);
+        return servers;
     }
 
     /** Leaves the cluster gracefully, so that the other members notice immediately. */

@@ -1,5 +1,6 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.bus.cluster.ClusterBus;
 import dev.vedette.bus.cluster.NodeName;
 import dev.vedette.launcher.cluster.ClusterMember;
 import dev.vedette.launcher.cluster.ClusterPresence;
@@ -8,6 +9,7 @@ import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.system.OomScore;
 import dev.vedette.replication.ReplicationVerticle;
+import dev.vedette.sentinel.cluster.ClusterVoter;
 import dev.vedette.store.ServerProcess;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.command.NodeFacts;
@@ -47,6 +49,7 @@ public final class ServerNode {
     private final NodeAddresses addresses;
     private final List<String> deployments = new CopyOnWriteArrayList<>();
     private volatile @Nullable ClusterPresence presence;
+    private volatile @Nullable ClusterVoter voter;
     private volatile @Nullable NotifySocket manager;
     private final OomScore oomScore;
     private final DataDirectoryHold dataDirectory;
@@ -153,10 +156,18 @@ public final class ServerNode {
                 .compose(held -> vertx.deployVerticle(store()))
                 .compose(id -> {
                     deployments.add(0, id);
-                    return store().ready();
+                    return startVoter();
                 })
+                .compose(started -> store().ready())
                 .onSuccess(loaded -> ready())
                 .onFailure(failure -> dataDirectory.release());
+    }
+
+    /** In cluster mode, opens the cluster port while the data loads, so that a large node votes from the start. */
+    private Future<?> startVoter() {
+        return config.getBool("cluster-enabled")
+                ? ClusterVoter.start(store().clusterNode(), addresses, log).onSuccess(started -> voter = started)
+                : Future.succeededFuture();
     }
 
     /** Writes the PID file and logs the banner, before the data is loaded. */
@@ -201,6 +212,10 @@ public final class ServerNode {
         String name = NodeName.of(
                 config.getString("replica-announce-ip"), config.bindAddresses(), member.host(), announcedPort());
         presence = ClusterPresence.begin(member.vertx(), name, client(), log);
+        ClusterVoter running = voter;
+        if (running != null) {
+            running.join(ClusterBus.of(member.vertx()), member.vertx().getOrCreateContext(), member::servers);
+        }
     }
 
     /**
@@ -208,6 +223,10 @@ public final class ServerNode {
      * one node.
      */
     public String memberAttribute() {
+        if (config.getBool("cluster-enabled")) {
+            int port = config.getInt("cluster-announce-port");
+            return config.getString("cluster-announce-ip") + ":" + (port == 0 ? announcedPort() : port);
+        }
         return config.getString("replica-announce-ip") + ":" + announcedPort();
     }
 
@@ -232,7 +251,7 @@ public final class ServerNode {
      * @return a future that fails if the data could not be saved, in which case the server keeps running
      */
     public Future<Void> shutdown(String signal) {
-        return store().shutdown(optionsFor(signal)).compose(over -> {
+        return store().shutdown(optionsFor(signal)).compose(over -> stopVoter()).compose(stopped -> {
             List<Future<Void>> closing = new ArrayList<>();
             for (String deployment : deployments) {
                 closing.add(vertx.undeploy(deployment));
@@ -244,6 +263,12 @@ public final class ServerNode {
             }
             return Future.join(closing).<Void>mapEmpty().onComplete(done -> ended());
         });
+    }
+
+    private Future<Void> stopVoter() {
+        ClusterVoter running = voter;
+        voter = null;
+        return running == null ? Future.succeededFuture() : running.stop().otherwiseEmpty();
     }
 
     private Set<Shutdown.Option> optionsFor(String signal) {

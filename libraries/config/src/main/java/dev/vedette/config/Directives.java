@@ -324,8 +324,7 @@ public final class Directives {
             text("cluster-config-file", "nodes.conf", IMMUTABLE),
             integer("cluster-node-timeout", 15000, 0, LONG_MAX),
             integer("cluster-port", 0, 0, 65535, IMMUTABLE),
-            integer("cluster-replica-validity-factor", 10, 0, INT_MAX, NO_EFFECT)
-                    .alias("cluster-slave-validity-factor"),
+            integer("cluster-replica-validity-factor", 10, 0, INT_MAX).alias("cluster-slave-validity-factor"),
             integer("cluster-migration-barrier", 1, 0, INT_MAX, NO_EFFECT),
             yesNo("cluster-allow-replica-migration", true),
             yesNo("cluster-require-full-coverage", true),

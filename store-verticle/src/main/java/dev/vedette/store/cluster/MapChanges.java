@@ -12,6 +12,8 @@ import dev.vedette.topology.MapChange;
 import dev.vedette.topology.MapRules;
 import dev.vedette.topology.Outcome;
 import dev.vedette.topology.local.ToVoter;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -77,6 +79,17 @@ public final class MapChanges {
         request.replyOrBlock(call);
     }
 
+    /** Blocks the client until the voter has answered, and replies with its text or its error. */
+    public void awaitText(Call call, Future<String> answer) {
+        Request request = new Request(call, ToVoter.TIMEOUT_MS);
+        call.waitFor(request);
+        answer.onComplete(result -> {
+            request.text = result.result();
+            request.end(
+                    result.succeeded() ? null : String.valueOf(result.cause().getMessage()));
+        });
+    }
+
     private long timeoutMillis() {
         return Math.clamp(state.nodeTimeoutMillis(), TIMEOUT_MILLIS_MIN, Integer.MAX_VALUE);
     }
@@ -93,6 +106,7 @@ public final class MapChanges {
         private ClusterMap expected = state.layout().map();
         private boolean ended;
         private @Nullable String error;
+        private @Nullable String text;
 
         Request(Call call, long timeoutMillis) {
             this.timeoutMillis = timeoutMillis;
@@ -168,6 +182,8 @@ public final class MapChanges {
         private void reply() {
             if (inTransaction) {
                 writeExecReply(session.replies(), error);
+            } else if (text != null) {
+                session.replies().bulk(text.getBytes(StandardCharsets.UTF_8));
             } else if (error == null) {
                 session.replies().ok();
             } else {

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,6 +179,17 @@ public final class ServerConfig {
             addresses.add((String) address);
         }
         return addresses;
+    }
+
+    /** Returns the AUTH command for the other nodes of a cluster, or an empty list if this server has no password. */
+    @ApiStatus.Internal
+    public List<String> peerLogin() {
+        String user = getString("masteruser");
+        String password = getString(getString("masterauth").isEmpty() ? "requirepass" : "masterauth");
+        if (password.isEmpty()) {
+            return List.of();
+        }
+        return user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password);
     }
 
     /** Returns the {@code replicaof} address, or null if this node is a master. */

@@ -95,16 +95,6 @@ public final class RelayLinks implements MessageLinks {
         return overflows;
     }
 
-    /** Returns the AUTH command for other nodes, or an empty list if this server has no password. */
-    private List<String> login() {
-        String user = config.getString("masteruser");
-        String password = config.getString(config.getString("masterauth").isEmpty() ? "requirepass" : "masterauth");
-        if (password.isEmpty()) {
-            return List.of();
-        }
-        return user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password);
-    }
-
     private final class Link {
 
         private final String nodeId;
@@ -129,7 +119,7 @@ public final class RelayLinks implements MessageLinks {
         }
 
         void open() {
-            List<String> login = login();
+            List<String> login = config.peerLogin();
             if (!login.isEmpty()) {
                 awaitsLogin = true;
                 send(RespEncoder.command(ByteText.bytes(login)).getBytes());

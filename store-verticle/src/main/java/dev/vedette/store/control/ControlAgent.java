@@ -1,6 +1,7 @@
 package dev.vedette.store.control;
 
 import dev.vedette.bus.local.CopyIdentity;
+import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Dispatcher;
@@ -24,6 +25,7 @@ import dev.vedette.topology.MapRules;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.topology.WriteQuorum;
 import dev.vedette.topology.quorum.QuorumEvent;
 import dev.vedette.topology.quorum.QuorumState;
@@ -188,8 +190,8 @@ public final class ControlAgent {
             done.accept("The map is for a server with cluster-enabled " + (map.sharded() ? "yes" : "no"));
         } else if (map() == null && state().accepts(map)) {
             putFirst(map, done);
-        } else if (state().isForeign(map) && isLone() && map.nodes().containsKey(nodeId())) {
-            adopt(map);
+        } else if (state().isForeign(map) && isAdmittedBy(map)) {
+            dispatcher.scripts().afterwards(() -> join(map));
             done.accept(null);
         } else if (state().isForeign(map)) {
             done.accept("This node belongs to cluster "
@@ -197,6 +199,33 @@ public final class ControlAgent {
         } else {
             dispatcher.scripts().afterwards(() -> driver.step(new QuorumEvent.MapReceived(map)));
             done.accept(null);
+        }
+    }
+
+    /** A reset draws a new shard id, so the cluster that a node has left cannot take it back. */
+    private boolean isAdmittedBy(ClusterMap map) {
+        Shard own = state().shard();
+        Shard listed = map.shardOf(nodeId());
+        return isLone() && own != null && listed != null && listed.id().equals(own.id());
+    }
+
+    /** Takes the cluster's map, and claims the unowned slots that were added here during the admission. */
+    private void join(ClusterMap map) {
+        Shard own = state().shard();
+        if (own == null || !isAdmittedBy(map)) {
+            return;
+        }
+        SlotSet unowned = own.slots();
+        for (Shard shard : map.shards().values()) {
+            unowned = unowned.isEmpty() ? unowned : unowned.minus(shard.slots());
+        }
+        adopt(map);
+        if (!unowned.isEmpty()) {
+            submit(new MapChange.AddSlots(own.id(), unowned), error -> {
+                if (error != null) {
+                    instance.log.log(Level.WARNING, "Could not bring this node's slots into the cluster: " + error);
+                }
+            });
         }
     }
 
@@ -486,11 +515,34 @@ public final class ControlAgent {
                 map == null ? 0 : state.fence(),
                 driver.isStarted() && state.role() instanceof Role.Leading(long epoch) ? epoch : 0,
                 offset,
-                dataset.replication.rejectedCommand == null ? config.getInt("replica-priority") : 0,
+                priority(),
                 !driver.isStarted() || dataset.persistence.isLoading(),
                 blockedMillis,
                 founding(),
-                proposals());
+                proposals(),
+                isStale());
+    }
+
+    private int priority() {
+        boolean excluded = dataset.replication.rejectedCommand != null
+                || (config.getBool("cluster-enabled") && config.getBool("cluster-replica-no-failover"));
+        return excluded ? 0 : config.getInt("replica-priority");
+    }
+
+    /** Applies Redis's limit on the age of a replica's data. The time to detect the failure does not count. */
+    private boolean isStale() {
+        ReplicationState replication = dataset.replication;
+        int factor = config.getInt("cluster-replica-validity-factor");
+        if (!config.getBool("cluster-enabled")
+                || factor == 0
+                || !replication.isReplica()
+                || replication.link == ToStore.LinkState.CONNECTED) {
+            return false;
+        }
+        double limitMillis = (factor + 1.0) * config.getLong("cluster-node-timeout")
+                + 1000.0 * config.getInt("repl-ping-replica-period");
+        return replication.linkDownSinceMillis == 0
+                || instance.clock.nowMillis() - replication.linkDownSinceMillis > limitMillis;
     }
 
     /** Runs the listener whenever the report may have changed, until {@link #unwatchReport}. */

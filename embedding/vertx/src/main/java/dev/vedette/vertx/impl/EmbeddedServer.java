@@ -1,6 +1,7 @@
 package dev.vedette.vertx.impl;
 
 import dev.vedette.replication.ReplicationVerticle;
+import dev.vedette.sentinel.cluster.ClusterVoter;
 import dev.vedette.store.ServerProcess;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.command.NodeFacts;
@@ -31,6 +32,7 @@ public final class EmbeddedServer extends EmbeddedNode {
     private final LongSupplier clockOffsetMillis;
     private volatile @Nullable StoreVerticle store;
     private @Nullable ReplicationVerticle replication;
+    private @Nullable ClusterVoter voter;
     private @Nullable NodeAddresses addresses;
 
     /**
@@ -85,7 +87,10 @@ public final class EmbeddedServer extends EmbeddedNode {
         return newReplication
                 .deploy(context)
                 .compose(deployed -> attempt(() -> newStore.deploy(context)))
-                .compose(listening -> newStore.ready())
+                .compose(listening -> config.getBool("cluster-enabled")
+                        ? ClusterVoter.start(newStore.clusterNode(), node, log).onSuccess(started -> voter = started)
+                        : Future.succeededFuture())
+                .compose(started -> newStore.ready())
                 .onSuccess(loaded -> log.log(Level.INFO, "Ready to accept connections"));
     }
 
@@ -144,7 +149,9 @@ public final class EmbeddedServer extends EmbeddedNode {
                 }
             };
             vertx.eventBus().addOutboundInterceptor(filter);
-            return vertx.timer(1)
+            ClusterVoter running = voter;
+            return (running == null ? Future.succeededFuture() : running.stop())
+                    .transform(stopped -> vertx.timer(1))
                     .compose(drained -> Future.join(attempt(store()::stop), attempt(deployed::stop)))
                     .andThen(stopped -> vertx.eventBus().removeOutboundInterceptor(filter));
         });

@@ -16,6 +16,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.dataset.Dataset;
+import dev.vedette.topology.local.ToVoter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +36,8 @@ public final class ClusterCommands {
     private static final String VARIES = "nondeterministic_output";
     private static final String PER_SLOT = "O(N) for N slots.";
 
-    private record Handlers(TopologyReplies topology, SlotCommands slots, SlotStats stats, NodeCommands node) {}
+    private record Handlers(
+            TopologyReplies topology, SlotCommands slots, SlotStats stats, NodeCommands node, VoterCommands voter) {}
 
     private final @Nullable Handlers handlers;
 
@@ -47,12 +49,14 @@ public final class ClusterCommands {
                         new TopologyReplies(cluster.state, dataset),
                         new SlotCommands(cluster.state, cluster.changes),
                         new SlotStats(cluster.state),
-                        new NodeCommands(cluster, dataset));
+                        new NodeCommands(cluster, dataset),
+                        new VoterCommands(cluster));
     }
 
     /** Returns the commands. {@code more} are further subcommands of CLUSTER. */
     public List<Command> family(List<Command> more) {
         List<Command> subcommands = new ArrayList<>(subcommands());
+        subcommands.addAll(voterSubcommands());
         subcommands.addAll(more);
         subcommands.add(query("help", "5.0.0", 2, "Describes the subcommands.", (in, call) -> help(call), LOADING));
         subcommands.sort(Comparator.comparing(Command::name));
@@ -247,6 +251,35 @@ public final class ClusterCommands {
                         NOSCRIPT,
                         LOADING,
                         ALLOW_BUSY));
+    }
+
+    private List<Command> voterSubcommands() {
+        return List.of(
+                ofVoter(
+                        "discover",
+                        2,
+                        "Lists the servers in this node's Hazelcast cluster.",
+                        (in, call) -> in.voter.ask(call, new ToVoter.Discover())),
+                ofVoter(
+                        "recover-shard",
+                        -2,
+                        "Promotes the best remaining copy of a shard that has no in-sync copy.",
+                        (in, call) -> in.voter.recover(call, ToVoter.RecoverShard::new)),
+                ofVoter(
+                        "recover-voters",
+                        -2,
+                        "Founds new voters after their majority is lost.",
+                        (in, call) -> in.voter.recover(call, ToVoter.RecoverVoters::new)),
+                ofVoter(
+                        "voters",
+                        2,
+                        "Reports the voters and their leader.",
+                        (in, call) -> in.voter.ask(call, new ToVoter.Status())));
+    }
+
+    private Command ofVoter(String name, int arity, String summary, BiConsumer<Handlers, Call> handler) {
+        return query(name, "7.0.0", arity, summary, handler, ADMIN, NOSCRIPT, CommandFlag.NO_MULTI)
+                .tips(VARIES);
     }
 
     /** Lists each subcommand with its summary. */

@@ -29,7 +29,13 @@ class CommandTableRedisIT {
             List.of("since", "group", "doc_flags", "deprecated_since", "history", "arguments");
 
     /** Commands that no other server has. */
-    private static final Set<String> OWN = Set.of("control", "cluster|relay");
+    private static final Set<String> OWN = Set.of(
+            "control",
+            "cluster|relay",
+            "cluster|discover",
+            "cluster|recover-shard",
+            "cluster|recover-voters",
+            "cluster|voters");
 
     private static final Pattern NEWER_ARGUMENT = Pattern.compile("since, (7\\.[24]|[89]\\.)");
 
