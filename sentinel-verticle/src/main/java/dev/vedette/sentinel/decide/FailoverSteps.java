@@ -184,6 +184,11 @@ final class FailoverSteps {
             return abort(t, master, 0, t.at.random(Rules.MAX_DESYNC_MS));
         }
         if (failover.handOver() == Failover.HandOver.ASKED) {
+            if (master.quorum() != null && master.down().down()) {
+                // The map settles a race with the master's own proposal, so an automatic failover can start now.
+                t.warn("-failover-abort-no-handover", master);
+                return abort(t, master, 0, 0);
+            }
             return master;
         }
         QuorumView view = master.quorum();

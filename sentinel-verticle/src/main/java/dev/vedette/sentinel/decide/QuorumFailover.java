@@ -85,6 +85,21 @@ final class QuorumFailover {
         return switched;
     }
 
+    /**
+     * Handles a hello with a higher epoch, which never changes the master. If a sentinel outside the group has promoted
+     * a replica that the map does not list, this sentinel raises its own epoch, so that its hellos take that back.
+     */
+    static Master overrule(StepContext t, Master master, QuorumView view, Address claimed, long claimedEpoch) {
+        if (!view.majority() || !view.needsReplicaOf(claimed) || claimedEpoch == Long.MAX_VALUE) {
+            return master;
+        }
+        if (claimedEpoch >= t.state.currentEpoch()) {
+            Election.newEpoch(t, master, claimedEpoch + 1);
+        }
+        t.save();
+        return master.configured(claimedEpoch + 1);
+    }
+
     /** Monitors every node of the map, including those that the master's INFO does not list. */
     static Master addListed(StepContext t, Master before) {
         QuorumView view = before.quorum();

@@ -117,8 +117,12 @@ final class Switch {
 
     /** Adopts another sentinel's configuration if its epoch is higher, except in quorum mode. */
     static Master adopt(StepContext t, Master before, Address address, long configEpoch, String from) {
-        if (configEpoch <= before.configEpoch() || before.quorum() != null) {
+        if (configEpoch <= before.configEpoch()) {
             return before;
+        }
+        QuorumView view = before.quorum();
+        if (view != null) {
+            return QuorumFailover.overrule(t, before, view, address, configEpoch);
         }
         Master master = before.configured(configEpoch);
         t.save();

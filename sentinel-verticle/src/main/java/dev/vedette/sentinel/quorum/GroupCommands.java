@@ -35,7 +35,7 @@ record GroupCommands(QuorumGroup group, Master master, ConsensusMember member, C
 
     /** Removes a stopped server from the map, or a stopped sentinel from the voters. */
     Future<String> forget(Address address) {
-        if (!group.hasMajority()) {
+        if (!group.voter().hasMajority()) {
             return Future.failedFuture(NO_MAJORITY);
         }
         for (Voter voter : member.status().voters()) {
@@ -69,7 +69,7 @@ record GroupCommands(QuorumGroup group, Master master, ConsensusMember member, C
 
     /** Promotes a copy that may lack confirmed writes. */
     Future<String> recoverShard(@Nullable Address wanted, boolean force) {
-        if (!group.hasMajority()) {
+        if (!group.voter().hasMajority()) {
             return Future.failedFuture(NO_MAJORITY);
         }
         PromotionRules rules = new PromotionRules(map, group.nodes().reports());
@@ -105,7 +105,7 @@ record GroupCommands(QuorumGroup group, Master master, ConsensusMember member, C
      * fenced before their maps are read, so voters of the lost group that return can no longer change anything.
      */
     Future<String> recoverVoters(boolean force) {
-        if (group.hasMajority() || group.leadingPeer(map) != null) {
+        if (group.voter().hasMajority() || group.voter().leadingPeer(map) != null) {
             return Future.failedFuture("The voters have a majority, so no recovery is needed");
         }
         List<NodeReport> reachable =

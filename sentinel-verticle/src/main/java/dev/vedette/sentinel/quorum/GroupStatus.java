@@ -22,7 +22,7 @@ final class GroupStatus {
         if (map == null) {
             return group.isActive() ? beforeFounding(group, master) : QuorumStatus.OFF;
         }
-        ConsensusMember member = group.member();
+        ConsensusMember member = group.voter().member();
         PeerStatus self = group.self(master);
         List<PeerStatus> peers = group.peers().statuses();
         List<Voter> raft = member == null ? List.of() : member.status().voters();
@@ -36,14 +36,15 @@ final class GroupStatus {
                         !voting || raft.stream().anyMatch(voter -> voter.id().equals(peer.voterId())))
                 .forEach(peer -> unreachable.remove(peer.address()));
 
-        PeerStatus leadingPeer = group.leadingPeer(map);
-        Voter known = member != null && group.hasMajority() ? member.status().leader() : null;
+        PeerStatus leadingPeer = group.voter().leadingPeer(map);
+        Voter known =
+                member != null && group.voter().hasMajority() ? member.status().leader() : null;
         String leader = known != null ? known.address() : voting || leadingPeer == null ? "" : leadingPeer.address();
         String state = state(group.error(), !leader.isEmpty(), voting, voters.size());
         Shard shard = map.onlyShard();
         return new QuorumStatus(
                 state,
-                group.isLeading() ? "leader" : voting ? "follower" : "none",
+                group.voter().isLeading() ? "leader" : voting ? "follower" : "none",
                 leader,
                 voters,
                 unreachable,

@@ -1,6 +1,8 @@
 package dev.vedette.sentinel.quorum;
 
 import dev.vedette.sentinel.decide.Address;
+import dev.vedette.sentinel.decide.Event;
+import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.QuorumView;
 import dev.vedette.topology.ClusterMap;
@@ -9,6 +11,7 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +19,87 @@ import org.jspecify.annotations.Nullable;
 final class GroupViews {
 
     private final Environment environment;
+    private final String name;
     private final GroupNodes nodes;
-    private long epoch;
-    private long epochSinceMs;
+    private final GroupVoter voter;
 
-    GroupViews(Environment environment, GroupNodes nodes) {
+    /** The cluster id last seen in a node's INFO, or empty. */
+    private String hinted = "";
+
+    /** True if the master was started with a write quorum, and so has never been a classic master. */
+    private boolean masterAwaitsGroup;
+
+    private @Nullable ClusterMap viewed;
+    private long shardVersion;
+    private long shardSinceMs;
+
+    GroupViews(Environment environment, String name, GroupNodes nodes, GroupVoter voter) {
         this.environment = environment;
+        this.name = name;
         this.nodes = nodes;
+        this.voter = voter;
+    }
+
+    /** Suspends classic failover at once if a node's INFO names a group, before any report has arrived. */
+    void hint(KnownMaps maps, String clusterId) {
+        if (maps.isCurrent(clusterId)) {
+            hinted = clusterId;
+            Master master = master();
+            if (master != null && master.quorum() == null) {
+                submit(QuorumView.NO_MAP);
+            }
+        }
+    }
+
+    /**
+     * Passes the current view to the state machine if it has changed. The last map of a group names the master with which
+     * classic mode continues.
+     *
+     * @param active false once no node has shown quorum mode for a while
+     */
+    void publish(KnownMaps maps, boolean active) {
+        Master master = master();
+        ClusterMap live = maps.live();
+        ClusterMap last = viewed == null ? null : maps.retired(viewed.clusterId());
+        viewed = live;
+        if (master != null && last != null && last.released()) {
+            submit(of(last, master, false, false, null));
+            master = master();
+        }
+        if (!active || live != null) {
+            hinted = "";
+            masterAwaitsGroup = false;
+        }
+        if (master != null && live != null) {
+            submit(of(live, master, voter.isLeading(), voter.hasMajority(), voter.leaderId(live)));
+        } else if (master != null) {
+            submit(active && expectsGroup(maps, master) ? QuorumView.NO_MAP : null);
+        }
+    }
+
+    /** Returns true if a group exists or is being founded, so that a classic failover could conflict with it. */
+    private boolean expectsGroup(KnownMaps maps, Master master) {
+        NodeReport own = nodes.report(master.node().address());
+        if (own != null) {
+            masterAwaitsGroup = own.wantedQuorum().enabled()
+                    && !own.serving()
+                    && master.node().role() == Info.Role.MASTER;
+        }
+        return maps.accepted() != null
+                || masterAwaitsGroup
+                || maps.isCurrent(hinted)
+                || nodes.reports().stream().anyMatch(report -> maps.isCurrent(report.clusterId()));
+    }
+
+    private void submit(@Nullable QuorumView view) {
+        Master master = master();
+        if (master != null && !Objects.equals(master.quorum(), view)) {
+            environment.events().accept(at -> new Event.QuorumChanged(at, name, view));
+        }
+    }
+
+    private @Nullable Master master() {
+        return environment.state().get().masters().get(name);
     }
 
     /**
@@ -30,11 +107,11 @@ final class GroupViews {
      *
      * @param leaderId the run ID of the Raft leader, or null
      */
-    QuorumView of(ClusterMap map, Master master, boolean leading, boolean majority, @Nullable String leaderId) {
+    private QuorumView of(ClusterMap map, Master master, boolean leading, boolean majority, @Nullable String leaderId) {
         Shard shard = map.onlyShard();
-        if (shard.epoch() != epoch) {
-            epoch = shard.epoch();
-            epochSinceMs = environment.nowMs();
+        if (shard.version() != shardVersion) {
+            shardVersion = shard.version();
+            shardSinceMs = environment.nowMs();
         }
         PromotionRules rules = new PromotionRules(map, nodes.reports());
         Set<Address> listed = new LinkedHashSet<>();
@@ -63,10 +140,17 @@ final class GroupViews {
                 ? null
                 : rules.fault(
                         report,
-                        environment.nowMs() - epochSinceMs,
+                        environment.nowMs() - shardSinceMs,
                         master.settings().downAfterMs());
         return new QuorumView(
-                leading, majority, leaderId, leader, epoch, List.copyOf(listed), List.copyOf(promotable), fault);
+                leading,
+                majority,
+                leaderId,
+                leader,
+                shard.epoch(),
+                List.copyOf(listed),
+                List.copyOf(promotable),
+                fault);
     }
 
     /** Keeps the configured address while it reaches the map's master, even if that node announces another one. */

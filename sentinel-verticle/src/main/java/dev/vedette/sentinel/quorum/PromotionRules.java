@@ -40,17 +40,21 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
      * Returns why the master counts as down although it replies, or null.
      *
      * @param master the report from the master's address
-     * @param epochAgeMs for how long this sentinel has known the shard's epoch
+     * @param shardAgeMs for how long this sentinel has known the shard's current version
      */
-    public @Nullable String fault(NodeReport master, long epochAgeMs, long downAfterMs) {
+    public @Nullable String fault(NodeReport master, long shardAgeMs, long downAfterMs) {
         if (!shard().ledBy(master.nodeId())) {
             return "has been replaced by a server with another node id";
         }
         if (!master.asLeader().equals(shard().leader())) {
             return mayResume(master) ? null : "has restarted or lost its data, and no longer leads";
         }
-        long blockedMs = master.leadingEpoch() >= shard().epoch() ? master.blockedMs() : epochAgeMs;
-        return blockedMs > downAfterMs && othersCouldCommit() ? "cannot commit writes" : null;
+        // Each change of the shard may have unblocked the master, and so restarts the timer.
+        long blockedMs =
+                master.leadingEpoch() >= shard().epoch() ? Math.min(master.blockedMs(), shardAgeMs) : shardAgeMs;
+        return shard().phase() == Shard.Phase.ENFORCED && blockedMs > downAfterMs && othersCouldCommit()
+                ? "cannot commit writes"
+                : null;
     }
 
     /** Without enough other nodes, a new master would be blocked too, and failovers would never end. */

@@ -197,7 +197,7 @@ public final class QuorumGroups {
     private Future<String> command(Master master, Function<GroupCommands, Future<String>> run) {
         QuorumGroup group = groups.get(master.name());
         if (group != null) {
-            ConsensusMember member = group.member();
+            ConsensusMember member = group.voter().member();
             Founding accepted = group.maps().accepted();
             ClusterMap live = group.maps().live();
             ClusterMap map = live != null || accepted == null ? live : accepted.map();

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vedette.sentinel.control;
+
+import org.jspecify.annotations.NullMarked;

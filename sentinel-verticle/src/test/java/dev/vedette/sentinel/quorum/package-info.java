@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vedette.sentinel.quorum;
+
+import org.jspecify.annotations.NullMarked;
