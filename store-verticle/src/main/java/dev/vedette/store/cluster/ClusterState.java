@@ -12,6 +12,7 @@ import dev.vedette.topology.Node;
 import dev.vedette.topology.WriteQuorum;
 import dev.vedette.topology.quorum.Role;
 import java.lang.System.Logger.Level;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,7 @@ public final class ClusterState {
     private final ServerConfig config;
     private final ReplicationState replication;
     private final ControlAgent agent;
+    private final BitSet claimed = new BitSet();
     private SlotLayout layout;
     private @Nullable String downReason;
 
@@ -69,7 +71,22 @@ public final class ClusterState {
 
     void setMap(ClusterMap map) {
         layout = new SlotLayout(map, agent.nodeId());
+        for (int slot = claimed.nextSetBit(0); slot >= 0; slot = claimed.nextSetBit(slot + 1)) {
+            claimed.set(slot, layout.mark(slot) != null);
+        }
         update();
+    }
+
+    /**
+     * Serves an importing slot without ASKING from now on, because SETSLOT NODE has declared the import complete. The
+     * source may get the resulting map first, and the two nodes would then redirect clients to each other.
+     */
+    public void claim(int slot) {
+        claimed.set(slot, layout.mark(slot) != null);
+    }
+
+    boolean isClaimed(int slot) {
+        return claimed.get(slot);
     }
 
     public boolean isUp() {

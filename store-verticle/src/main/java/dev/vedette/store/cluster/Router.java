@@ -67,6 +67,12 @@ final class Router implements Routing {
                 case DOWN -> "ERR Script attempted to access a key while the cluster is down";
                 case DOWN_FOR_WRITES ->
                     "ERR Script attempted to execute a write command while the cluster is down and readonly";
+                case CROSS_SLOT ->
+                    "ERR Command '" + command.fullName()
+                            + "' in script attempted to access keys that don't hash to the same slot";
+                case TRY_AGAIN ->
+                    "ERR Unable to execute multiple keys command '" + command.fullName()
+                            + "' in script because the slot is being moved";
                 default -> "ERR Script attempted to access a non local key in a cluster node";
             };
         }
@@ -135,7 +141,7 @@ final class Router implements Routing {
         if (mayServe && layout.owns(slot)) {
             return mark == null || onlyChannels ? null : whileMigrating(session, command, args, layout.peer(mark));
         }
-        boolean asking = session.options.askingCommands > 0 || command.has(CommandFlag.ASKING);
+        boolean asking = session.options.askingCommands > 0 || command.has(CommandFlag.ASKING) || state.isClaimed(slot);
         if (mark != null && mark.importing() && asking && layout.isMaster()) {
             return onlyChannels ? null : whileImporting(session, command, args);
         }

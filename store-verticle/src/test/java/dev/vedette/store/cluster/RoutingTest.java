@@ -169,6 +169,17 @@ class RoutingTest {
     }
 
     @Test
+    void theTargetServesASlotAsSoonAsItClaimsIt() {
+        node.commit(new MapChange.MarkSlot(new SlotMark(15495, node.shardId(), true, "other")));
+        assertNull(node.server.client().command("CLUSTER", "SETSLOT", "15495", "NODE", node.id()));
+        expect("GET a", "nil");
+        node.vote();
+        node.commit(new MapChange.AssignSlot(15495, "other"));
+        node.commit(new MapChange.MarkSlot(new SlotMark(15495, node.shardId(), true, "other")));
+        expect("GET a", MOVED_A);
+    }
+
+    @Test
     void waitingClientsAreReleasedWhenTheirSlotMoves() {
         MemoryClient blocked = node.server.client();
         MemoryClient staying = node.server.client();

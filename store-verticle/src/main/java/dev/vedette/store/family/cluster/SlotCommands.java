@@ -151,6 +151,9 @@ final class SlotCommands {
             // redis-cli sends this command to every master; only the first one changes the map.
             call.out().ok();
         } else {
+            if (to.id().equals(own.id())) {
+                state.claim(slot);
+            }
             changes.commit(call, new MapChange.AssignSlot(slot, to.id()));
         }
     }
