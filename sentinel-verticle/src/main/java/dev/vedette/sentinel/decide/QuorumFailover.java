@@ -19,6 +19,8 @@ final class QuorumFailover {
     /** The longest wait for replicas to follow the new master, which is not monitored as a master until then. */
     static final long RECONF_MS = 500;
 
+    private static final long LEADER_HEAD_START_MS = 1500;
+
     private QuorumFailover() {}
 
     // ------------------------------------------------------------------ following the map
@@ -152,7 +154,7 @@ final class QuorumFailover {
 
     // ------------------------------------------------------------------ promotion
 
-    /** Starts a failover if this sentinel is the Raft leader, the master is ODOWN and a replica can replace it. */
+    /** Starts a failover if it is this sentinel's turn, the master is ODOWN and a replica can replace it. */
     static Master startIfNeeded(StepContext t, Master master, QuorumView view) {
         Failover failover = master.failover();
         if (failover.inProgress()) {
@@ -161,7 +163,7 @@ final class QuorumFailover {
         if (!master.down().down()) {
             return failover.blockedReasons() == null ? master : master.with(failover.blockedReasons(null));
         }
-        if (!view.leading()
+        if (!mayAct(t, master, view)
                 || t.now() < failover.notBeforeMs()
                 || !master.node().address().equals(view.master())) {
             return master;
@@ -171,6 +173,17 @@ final class QuorumFailover {
             return reasons.equals(failover.blockedReasons()) ? master : FailoverViability.report(t, master, reasons);
         }
         return Selection.anyEligible(t, master) ? start(t, master, view, false) : master;
+    }
+
+    /**
+     * The Raft leader acts at once. In a partial network partition it may be unable to see the failure or the replicas,
+     * so the other voters follow later, one at a time. The leader still commits their proposals.
+     */
+    private static boolean mayAct(StepContext t, Master master, QuorumView view) {
+        return view.leading()
+                || (view.majority()
+                        && t.at.since(master.down().downSinceMs())
+                                > LEADER_HEAD_START_MS + Election.staggerMs(t, master));
     }
 
     static Master start(StepContext t, Master master, QuorumView view, boolean forced) {
@@ -192,7 +205,7 @@ final class QuorumFailover {
             t.warn("-failover-abort-no-good-slave", master);
             return FailoverSteps.abort(t, master, 0, 0);
         }
-        if (!failover.forced() && !view.leading()) {
+        if (!failover.forced() && !mayAct(t, master, view)) {
             t.warn("-failover-abort-not-elected", master);
             return FailoverSteps.abort(t, master, 0, 0);
         }

@@ -70,7 +70,7 @@
  *       <td>+config-update-from +switch-master</td></tr>
  * </table>
  *
- * <p>In quorum mode, only the Raft leader or SENTINEL FAILOVER leaves NONE, WAIT_START needs no votes, the promotion is
+ * <p>In quorum mode, the Raft leader leaves NONE before the other voters, WAIT_START needs no votes, the promotion is
  * {@link dev.vedette.sentinel.decide.Effect.Promote}, and a map ends WAIT_PROMOTION. The invariants below are those of
  * the classic mode.
  *

@@ -123,6 +123,17 @@ class QuorumFailoverTest {
     }
 
     @Test
+    void aFollowerProposesIfTheLeaderDoesNot() {
+        masterFails(map(false, M, 1, ALL, "cannot commit writes"));
+        run(1300);
+        assertEquals(List.of(), effects(Effect.Promote.class));
+        run(500);
+        assertEquals(
+                new Effect.Promote(Cluster.GROUP, Q, 2),
+                effects(Effect.Promote.class).getFirst());
+    }
+
+    @Test
     void onlyAReplicaOutsideTheMapGetsReplicaOf() {
         masterFails(map(true, M, 1, List.of(M, Q), "cannot commit writes"));
         view(map(true, Q, 2, List.of(M, Q), null));
