@@ -6,6 +6,7 @@ import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
+import dev.vedette.topology.migration.ImportedSlots;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -121,8 +122,11 @@ record FailureRules(
     }
 
     private static @Nullable MapChange bestPromotion(PromotionRules rules) {
+        boolean masterIsEmpty = rules.reports().stream()
+                .anyMatch(report -> rules.shard().ledBy(report.nodeId()) && report.offset() == 0);
         return rules.reports().stream()
                 .filter(report -> report.priority() != 0 && rules.isPromotable(report))
+                .filter(report -> masterIsEmpty || ImportedSlots.isOffsetComparable(rules.shard(), report))
                 .min(BEST_FIRST)
                 .map(best -> rules.promotion(best, true, false))
                 .orElse(null);

@@ -534,10 +534,14 @@ public final class ControlAgent {
         ReplicationState replication = dataset.replication;
         int factor = config.getInt("cluster-replica-validity-factor");
         if (!config.getBool("cluster-enabled")
-                || factor == 0
                 || !replication.isReplica()
                 || replication.link == ToStore.LinkState.CONNECTED) {
             return false;
+        }
+        if (factor == 0) {
+            // Without a limit on its age, the data must still be known to contain the shard's imported slots.
+            Shard shard = state().shard();
+            return replication.linkDownSinceMillis == 0 && shard != null && shard.minOffset() > 0;
         }
         double limitMillis = (factor + 1.0) * config.getLong("cluster-node-timeout")
                 + 1000.0 * config.getInt("repl-ping-replica-period");
