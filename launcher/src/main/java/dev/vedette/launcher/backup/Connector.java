@@ -79,6 +79,11 @@ public final class Connector implements AutoCloseable {
         return open(host, port, options.access.serverLogin(), options.access.timeoutSeconds);
     }
 
+    /** Returns a future that completes after the delay. */
+    public Future<Void> timer(long delayMillis) {
+        return vertx.timer(delayMillis);
+    }
+
     ServerConnection open() throws ToolException {
         Login login = options.access.serverLogin();
         String masterName = options.masterName;

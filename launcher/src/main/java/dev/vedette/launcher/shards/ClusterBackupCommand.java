@@ -71,7 +71,7 @@ final class ClusterBackupCommand extends ClusterTool {
         ProgressBar bar = new ProgressBar(out);
         try {
             for (int done = 0; done < downloads.size(); ) {
-                Nodes.pause(POLL_MILLIS);
+                nodes.pause(POLL_MILLIS);
                 done = 0;
                 for (Background<BackupManifest.Part> download : downloads) {
                     done += download.isDone() ? 1 : 0;

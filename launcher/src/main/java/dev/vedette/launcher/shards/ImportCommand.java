@@ -166,13 +166,13 @@ final class ImportCommand extends ClusterTool {
     }
 
     private void supervise(Nodes sources, PrintWriter out) throws ToolException {
-        awaitSnapshots(out);
+        awaitSnapshots(sources, out);
         catchUp(sources, 0);
         if (follow) {
             out.println("In sync. Stop the clients of the source, then press Ctrl-C to finish.");
             out.flush();
             while (signals.get() == 0) {
-                poll(1);
+                poll(sources, 1);
             }
             catchUp(sources, 1);
         }
@@ -181,11 +181,11 @@ final class ImportCommand extends ClusterTool {
         }
     }
 
-    private void awaitSnapshots(PrintWriter out) throws ToolException {
+    private void awaitSnapshots(Nodes sources, PrintWriter out) throws ToolException {
         ProgressBar bar = new ProgressBar(out);
         try {
             for (boolean loaded = false; !loaded; ) {
-                poll(0);
+                poll(sources, 0);
                 loaded = feeds.stream().allMatch(feed -> feed.appliedOffset >= 0);
                 if (feeds.stream().allMatch(feed -> feed.keysTotal >= 0)) {
                     long total =
@@ -206,13 +206,13 @@ final class ImportCommand extends ClusterTool {
         for (SourceFeed feed : feeds) {
             long offset = sources.info(feed.source).number("master_repl_offset", Long.MAX_VALUE);
             while (feed.appliedOffset < offset) {
-                poll(signalsExpected);
+                poll(sources, signalsExpected);
             }
         }
     }
 
-    private void poll(int signalsExpected) throws ToolException {
-        Nodes.pause(POLL_MILLIS);
+    private void poll(Nodes sources, int signalsExpected) throws ToolException {
+        sources.pause(POLL_MILLIS);
         if (signals.get() > signalsExpected) {
             throw ToolException.failed("interrupted");
         }

@@ -163,13 +163,9 @@ final class Nodes implements AutoCloseable {
         }
     }
 
-    static void pause(long millis) throws ToolException {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw ToolException.failed("interrupted");
-        }
+    /** Waits between two polls. */
+    void pause(long millis) {
+        connector.timer(millis).await();
     }
 
     /** Converts a reply of alternating names and values. */

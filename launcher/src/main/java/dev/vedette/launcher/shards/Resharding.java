@@ -197,7 +197,7 @@ final class Resharding {
                 long keys = InfoFields.whole(atSource.getOrDefault("keys_total", ""), 0);
                 long copied = Math.min(keys, InfoFields.whole(atSource.getOrDefault("keys_copied", ""), 0));
                 show(keys == 0 ? 0 : (slots.size() - 1) * copied / keys);
-                Nodes.pause(POLL_MILLIS);
+                nodes.pause(POLL_MILLIS);
             }
         } catch (ToolException failure) {
             return failure.getMessage();

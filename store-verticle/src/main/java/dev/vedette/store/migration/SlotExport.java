@@ -1,6 +1,5 @@
 package dev.vedette.store.migration;
 
-import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.PeerLink;
 import dev.vedette.store.snapshot.SlotSnapshot;
 import dev.vedette.syntax.ByteText;
@@ -68,15 +67,11 @@ final class SlotExport {
 
     /** Connects to the target and gives it the map, so that it need not wait for the voters' copy. */
     void start() {
-        ServerConfig config = host.instance().config;
         link = host.dialer()
                 .open(target, cause -> host.afterScript(() -> fail("the link to " + target + " failed: " + cause)));
-        String password = config.getString("masterauth");
-        String user = config.getString("masteruser");
-        if (!password.isEmpty()) {
-            request(
-                    reply -> {},
-                    ByteText.bytes(user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password)));
+        List<String> login = host.instance().config.peerLogin();
+        if (!login.isEmpty()) {
+            request(reply -> {}, ByteText.bytes(login));
         }
         passMap(reply -> {});
         importRequest("OPEN", reply -> step(new SourceRules.Opened()));

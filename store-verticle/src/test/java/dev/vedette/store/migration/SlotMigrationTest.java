@@ -375,7 +375,7 @@ class SlotMigrationTest {
 
     @Test
     void theSourceAuthenticatesWithMasterauth() throws IOException {
-        start("protected", "requirepass secret");
+        start("protected", "requirepass secret", "masterauth wrong");
         shards.begin();
         assertAborted("check masterauth");
         shards.run(source, "CONFIG SET masterauth secret");

@@ -57,6 +57,7 @@ final class TwoShards {
         apply(new MapChange.AddSlots(shardId(source), SlotSet.of(0, SlotSet.SLOTS - 1)));
         QuorumState joining = target.store.control.state();
         apply(new MapChange.Join(joining.self(), joining.endpoint(), "target", SlotSet.EMPTY));
+        target.store.control.adopt(map);
         turn();
     }
 

@@ -18,6 +18,7 @@ class CommandSyntaxTest {
     /** Redis tells of more or fewer arguments than these need at least, and so is told here. */
     private static final Set<String> KNOWN = Set.of(
             "client|kill",
+            "cluster|migrateslots", // Valkey's arity
             "command|getkeys",
             "command|getkeysandflags",
             "debug",

@@ -31,6 +31,7 @@ class CommandTableRedisIT {
     /** Commands that no other server has. */
     private static final Set<String> OWN = Set.of(
             "control",
+            "cluster|importslots",
             "cluster|relay",
             "cluster|discover",
             "cluster|recover-shard",
