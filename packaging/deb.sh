@@ -63,7 +63,7 @@ cp packaging/debian/{postinst,prerm,postrm} "$root/DEBIAN/"
 (cd "$root" && find etc -type f | sort | sed 's,^,/,') > "$root/DEBIAN/conffiles"
 (cd "$root" && find usr -type f -print0 | sort -z | xargs -0 md5sum) > "$root/DEBIAN/md5sums"
 # The size that apt announces includes the server's AOT cache.
-size_kib=$(($(du -sk --apparent-size --exclude=DEBIAN "$root" | cut -f 1) + 48 * 1024))
+size_kib=$(($(du -sk --apparent-size --exclude=DEBIAN "$root" | cut -f 1) + 52 * 1024))
 sed -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$architecture/" \
   -e "s/@SIZE@/$size_kib/" packaging/debian/control.in > "$root/DEBIAN/control"
 

@@ -39,6 +39,7 @@ class Engine:
         atexit.register(shutil.rmtree, self.directory)
         self.addresses = 1
         self.set_hosts({})
+        (self.directory / "resolv.conf").write_text("nameserver 127.0.0.1\n")
 
     def set_hosts(self, names: dict[str, str]) -> None:
         """Sets the names, separated by spaces, of each address."""
@@ -81,7 +82,8 @@ class Container:
             elif entry.name not in ("proc", "dev", "tmp", "run"):
                 self.prefix += ["--ro-bind", entry, f"/{entry.name}"]
         (root / "etc/hosts").touch()
-        self.prefix += ["--ro-bind", engine().directory / "hosts", "/etc/hosts", "--ro-bind", "/dev/null", "/etc/resolv.conf"]
+        self.prefix += ["--ro-bind", engine().directory / "hosts", "/etc/hosts",
+                        "--ro-bind", engine().directory / "resolv.conf", "/etc/resolv.conf"]
         for path, source in mounts.items():
             path = path.replace("/var/run/", "/run/")
             for parent in reversed(Path(path).parents[:-1]):
@@ -98,7 +100,7 @@ class Container:
         command = config["Entrypoint"] + (list(arguments) or config["Cmd"]) if entrypoint else arguments
         with self.log.open("ab") as log:
             self.process = subprocess.Popen([str(word) for word in [*self.prefix, *command]], stdin=subprocess.DEVNULL,
-                                            stdout=log, stderr=log)
+                                            stdout=log, stderr=log, start_new_session=True)
 
     def attempt(self, *command: object) -> Result:
         """Runs another program with the container's network, mounts and environment."""

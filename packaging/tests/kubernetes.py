@@ -23,8 +23,8 @@ API_PORT = 6443
 
 def make_certificate(key: Path, certificate: Path) -> None:
     """Writes a self-signed certificate for servers and clients."""
-    run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-addext", f"subjectAltName=IP:{GATEWAY}",
-        "-keyout", key, "-out", certificate)
+    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
+        "-addext", f"subjectAltName=IP:{GATEWAY}", "-keyout", key, "-out", certificate)
 
 
 @functools.cache

@@ -29,7 +29,7 @@ def wait_until(description: str, condition: Callable[[], object]) -> None:
     start = time.monotonic()
     while not condition():
         assert time.monotonic() - start < WAIT_SECONDS_MAX, f"timed out until {description}"
-        time.sleep(0.5)
+        time.sleep(min(2, 0.2 + (time.monotonic() - start) / 5))
     print(f"  ok: {description} ({time.monotonic() - start:.0f} s)", flush=True)
 
 

@@ -16,9 +16,10 @@ set_label() {
     printf %s "$body"
   } | timeout 5 openssl s_client -quiet -verify_quiet -verify_return_error "$verify" "$KUBERNETES_SERVICE_HOST" \
     -CAfile "$account/ca.crt" -connect "$host:$KUBERNETES_SERVICE_PORT" 2>&1)
-  response=${response%%[$'\r\n']*}
-  [[ $response == 'HTTP/1.1 200'* || $response == 'HTTP/1.1 404'* ]] && return
+  [[ $response =~ HTTP/1\.1\ ([0-9]+[^$'\r']*) ]] && response=${BASH_REMATCH[1]}
+  [[ $response == 200* || $response == 404* ]] && return
   note "cannot label the pod $1: ${response:-no response from the API server}" >&2
+  sleep 2
   return 1
 }
 

@@ -27,7 +27,7 @@ start_replicated() {
   local current
   note "querying ${sentinels[*]} for the master of $family"
   until current=$(master "$quorum"); do
-    sleep 1
+    sleep 2
     record_password
     load_passwords
   done
