@@ -146,11 +146,12 @@ class Pod:
             return {path: data for part in source["projected"]["sources"] for path, data in self._files(part).items()}
         if token := source.get("serviceAccountToken"):
             return {token["path"]: self.namespace.kubectl("create", "token", self.spec["serviceAccountName"]).encode()}
-        for kind, decode in (("secret", base64.b64decode), ("configMap", str.encode)):
+        for kind in ("secret", "configMap"):
             if reference := source.get(kind):
                 data = self.namespace.get(kind.lower(), reference.get("secretName") or reference["name"])["data"]
                 items = reference.get("items", [{"key": key, "path": key} for key in data])
-                return {item["path"]: decode(data[item["key"]]) for item in items}
+                decoded = {key: base64.b64decode(text) if kind == "secret" else text.encode() for key, text in data.items()}
+                return {item["path"]: decoded[item["key"]] for item in items}
         return {}
 
     def refresh_volumes(self) -> None:

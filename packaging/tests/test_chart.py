@@ -172,9 +172,12 @@ class ChartRunningTest(unittest.TestCase):
             master = next(pod for pod in servers if self.cli(pod, "role").startswith("master"))
             space.delete_pod(master, graceful=True)
             self.assertEqual(2, sum(self.cli(pod, "role").startswith("master") for pod in servers if pod != master))
-            for job in set(space.pods) - set(servers):
-                space.delete_pod(job, graceful=False)
+
+            # Every server returns at another address.
+            for pod in list(space.pods):
+                space.delete_pod(pod, graceful=False)
             space.start_pods(4, QUICK)
+            wait_until("the cluster is up again", lambda: all("cluster_state:ok" in self.cli(pod, "cluster", "info") for pod in servers))
             wait_until("the former master replicates", lambda: "master_link_status:up" in self.cli(master, "info"))
             for key in "abcd":
                 self.assertEqual(key, space.pods[master].main.run(*client, "get", key))

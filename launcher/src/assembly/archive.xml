@@ -10,6 +10,7 @@
       <includes>
         <include>cluster.xml</include><include>LICENSE</include><include>NOTICE</include><include>*.md</include><include>docs/**</include>
         <include>examples/**</include>
+        <include>packaging/compose/**</include><include>packaging/helm/**</include><include>packaging/kubernetes/*.yaml</include>
       </includes>
     </fileSet>
     <!-- AOT caches are specific to one JVM, so they are built where the archive is unpacked. -->

@@ -38,7 +38,8 @@ start_replicated() {
 }
 
 start_cluster_node() {
-  lines+=("cluster-enabled yes" "cluster-announce-hostname $NAME" "cluster-preferred-endpoint-type hostname")
+  # With IP addresses in the map, the nodes would not find one another after all of them have moved.
+  lines+=("cluster-enabled yes" "cluster-announce-ip $NAME" "cluster-announce-hostname $NAME" "cluster-preferred-endpoint-type hostname")
   start_server "$@"
 }
 

@@ -90,6 +90,8 @@ inspect_running_redis() {
   [ "$(query PING)" != PONG ] || touch "$state.replies"
   [ "$kind" = server ] || return 0
   permanent_keys > "$state.keys"
+  ! query INFO persistence | grep -qE '^(rdb_last_bgsave|aof_last_write)_status:err' \
+    || problem "$theirs cannot save its data, so it could not stop. Its log has the cause."
   # Settings that differ from the file decide which files hold the data.
   for directive in dir dbfilename appendonly; do
     live=$(query CONFIG GET "$directive" | sed -n "1{/^$directive\$/!q};2p")

@@ -105,7 +105,7 @@ join_groups() {
 # Prints the drop-in that keeps the socket, the PID file and the file permissions as clients know them.
 service_settings() {
   printf '%s\n' '[Service]' "Group=$group" "SupplementaryGroups=vedette $groups" "RuntimeDirectory=$runtime" RuntimeDirectoryMode=2755
-  ! has_own_directory || echo "ReadWritePaths=\"$(vedette_directory)\""
+  ! has_own_directory || echo "ReadWritePaths=\"-$(vedette_directory)\""
   required_access | sed -n 's/^w \(.*\)/ReadWritePaths="-\1"/p'
 }
 
