@@ -329,7 +329,7 @@ public final class ConsensusMember {
             listener.onStatus(now);
         }
         if (replica != null && newest != null && now.role() == Role.LEADER) {
-            recordVoters(replica, newest);
+            recordVoters(replica, newest, false);
         }
     }
 
@@ -356,12 +356,12 @@ public final class ConsensusMember {
     }
 
     /** Copies the voters' current addresses into the map. */
-    private void recordVoters(RaftReplica replica, ClusterMap current) {
+    private void recordVoters(RaftReplica replica, ClusterMap current, boolean evenIfEqual) {
         List<String> addresses =
                 status.voters().stream().map(Voter::address).sorted().toList();
         if (!recordingVoters
                 && replica.membershipIsStable()
-                && !current.voters().equals(addresses)) {
+                && (evenIfEqual || !current.voters().equals(addresses))) {
             recordingVoters = true;
             Buffer change = Payloads.change(new MapChange.SetVoters(addresses));
             workers.await(() -> replica.propose(change)).onComplete(done -> recordingVoters = false);
@@ -387,6 +387,11 @@ public final class ConsensusMember {
             peers.retain(known.stream().map(Voter::id).toList());
             if (status.role() == Role.LEADER) {
                 inviteMissedFounders(founding);
+                if (changingVoters) {
+                    // Ratis learns a new voter's position only from a successful append. If that reply was lost, or
+                    // the voter already has the whole log, it waits forever unless another entry follows.
+                    recordVoters(replica, replica.map(), true);
+                }
             } else if (System.nanoTime() - contactNs > MAINTENANCE_PERIOD_NS) {
                 if (lastContact != null) {
                     known.add(lastContact);

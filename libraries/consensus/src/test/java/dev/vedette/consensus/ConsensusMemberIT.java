@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs real Ratis groups over an in-memory carrier. */
 class ConsensusMemberIT {
 
-    /** {@code make test-raft-log} raises this to 100,000. */
+    /** {@code make test-control-plane} raises this to 100,000. */
     private static final int CHANGES = Integer.getInteger("vedette.raft.changes", 8_000);
 
     private TestGroup group;
@@ -129,6 +129,7 @@ class ConsensusMemberIT {
         assertEquals(Role.SPARE, group.status("b").role());
         for (String name : List.of("b", "c")) {
             Voter spare = group.call("a", member -> member.identify(name)).voter();
+            group.loseNextAppendReply(name);
             group.call("a", member -> member.changeVoters(spare, null));
         }
         group.awaitVoters("c", "a", "b", "c");

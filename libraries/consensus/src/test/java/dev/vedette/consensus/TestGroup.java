@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 
 /** Members in one JVM, connected by a carrier that can be partitioned. A member's name is its address. */
@@ -40,6 +41,7 @@ final class TestGroup implements AutoCloseable {
     private final Map<String, ClusterMap> maps = new ConcurrentHashMap<>();
     private volatile Set<String> isolated = Set.of();
     private volatile long voteDelayMs;
+    private volatile String losesNextAppendReply = "";
 
     TestGroup(Path home) {
         this.home = home;
@@ -82,6 +84,10 @@ final class TestGroup implements AutoCloseable {
         if (target == null) {
             return Future.failedFuture("connection refused");
         }
+        if (to.equals(losesNextAppendReply) && appendsEntries(request)) {
+            losesNextAppendReply = "";
+            return target.receive(request).compose(reply -> Future.failedFuture("connection reset"));
+        }
         // A pre-vote is quick, because it needs no fsync.
         long delayMs = voteDelayMs > 0 && isVote(request) ? voteDelayMs : 0;
         return target.receive(request)
@@ -99,6 +105,22 @@ final class TestGroup implements AutoCloseable {
         } catch (IOException malformed) {
             throw new UncheckedIOException(malformed);
         }
+    }
+
+    private static boolean appendsEntries(Buffer request) {
+        Envelope envelope = Envelope.decode(request);
+        try {
+            return envelope.kind() == Envelope.Kind.APPEND_ENTRIES
+                    && AppendEntriesRequestProto.parseFrom(envelope.payload().getBytes())
+                                    .getEntriesCount()
+                            > 0;
+        } catch (IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        }
+    }
+
+    void loseNextAppendReply(String name) {
+        losesNextAppendReply = name;
     }
 
     /** Delays the reply to each vote, as a slow disk does. */
