@@ -3,7 +3,6 @@ package dev.vedette.sentinel.cluster;
 import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.consensus.ConsensusMember;
 import dev.vedette.consensus.Verdict;
-import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapChange;
@@ -69,7 +68,10 @@ final class Admission {
         this.peers = peers;
         this.voters = voters;
         peers.serve(ADMIT, (request, host) -> admit(request));
-        peers.serve(INVITE, (request, host) -> join(request.address(), request.nodeId()));
+        peers.serve(
+                INVITE,
+                (request, host) ->
+                        join(request.address(), request.nodeId()).recover(failure -> retryUnlessRefused("", failure)));
     }
 
     boolean isFounding() {
@@ -100,7 +102,7 @@ final class Admission {
                 .andThen(result -> {
                     long nowMs = Timing.nowMs();
                     requesting = false;
-                    joiningUntilMs = result.cause() instanceof PeerChannel.Refused ? nowMs : nowMs + JOINING_MS;
+                    joiningUntilMs = result.failed() && Peers.isRefusal(result.cause()) ? nowMs : nowMs + JOINING_MS;
                     giveWayMs = result.succeeded() && result.result().busy()
                             ? Math.min(
                                     giveWayMs,
@@ -120,23 +122,31 @@ final class Admission {
 
     /** Admits a lone node, or a member that has been forgotten. */
     Future<Progress> admit(Request newcomer) {
+        String prefix = self().address() + " cannot reach " + newcomer.address() + ": ";
         return Introduction.of(newcomer.address(), peers, node)
-                .recover(failure ->
-                        Future.failedFuture(Peers.addressOf(node.report().endpoint()) + " cannot reach "
-                                + newcomer.address() + ": " + failure.getMessage()))
-                .compose(other -> {
-                    if (node.isLone() && !isFounding()) {
-                        if (!mayHost(newcomer)) {
-                            return Future.succeededFuture(new Progress(true, "the other node is joining a third"));
-                        }
-                        if (!other.lone()) {
-                            return Future.succeededFuture(Progress.IN_PROGRESS);
-                        }
-                        founding = found();
-                        return founding.compose(founded -> commit(other));
-                    }
-                    return isFounding() ? founding.compose(founded -> commit(other)) : commit(other);
-                });
+                .compose(other -> admit(newcomer, other), failure -> retryUnlessRefused(prefix, failure));
+    }
+
+    private Future<Progress> admit(Request newcomer, Introduction other) {
+        if (node.isLone() && !isFounding()) {
+            if (!mayHost(newcomer)) {
+                return Future.succeededFuture(new Progress(true, "the other node is joining a third"));
+            }
+            if (!other.lone()) {
+                return Future.succeededFuture(Progress.IN_PROGRESS);
+            }
+            founding = found();
+            return founding.compose(founded -> commit(other));
+        }
+        return isFounding() ? founding.compose(founded -> commit(other)) : commit(other);
+    }
+
+    /** A timeout must not reach the other node as an error reply, which would end its MEET. */
+    private static Future<Progress> retryUnlessRefused(String prefix, Throwable failure) {
+        String message = prefix + failure.getMessage();
+        return Peers.isRefusal(failure)
+                ? Future.failedFuture(message)
+                : Future.succeededFuture(new Progress(false, message));
     }
 
     private boolean mayHost(Request newcomer) {

@@ -1,7 +1,6 @@
 package dev.vedette.sentinel.cluster;
 
 import dev.vedette.bus.local.ClusterNode;
-import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.NodeReport;
 import io.vertx.core.Future;
@@ -54,9 +53,7 @@ final class Meeting {
             }
             if (result.failed()) {
                 waitingFor = String.valueOf(result.cause().getMessage());
-                if (result.cause() instanceof PeerChannel.Refused
-                        || result.cause() instanceof IllegalStateException
-                        || waitingFor.matches("(NOAUTH|WRONGPASS|NOPERM|DENIED) .*")) {
+                if (Peers.isRefusal(result.cause()) || result.cause() instanceof IllegalStateException) {
                     fail();
                     return;
                 }

@@ -52,6 +52,12 @@ final class Peers {
         return endpoint.host() + ":" + endpoint.clusterPort();
     }
 
+    /** Returns true if the peer replied with an error or rejected the login, so that a retry is pointless. */
+    static boolean isRefusal(Throwable failure) {
+        return failure instanceof PeerChannel.Refused
+                || String.valueOf(failure.getMessage()).matches("(NOAUTH|WRONGPASS|NOPERM|DENIED) .*");
+    }
+
     static Buffer encode(Object record) {
         return Buffer.buffer(MapJson.write(record));
     }
