@@ -5,6 +5,7 @@ Kinds of deployment:
   redis       redis-server with Sentinel (PEER in the environment names another program). The checker must find a lost write.
   quorum      Vedette with write-quorum majority
   hazelcast   the same, with --cluster-config on the sentinels
+  shards      Vedette in cluster mode with write-quorum majority: three shards of three servers
 
 Needs root, iproute2, nftables and util-linux. All traffic stays in network namespaces that are removed on exit.
 Exits with status 1 if Vedette's history has an anomaly, or if a round could not be completed.
@@ -18,7 +19,7 @@ import time
 from pathlib import Path
 
 import servers
-from consistency import sentinel_deployment
+from consistency import cluster_deployment, sentinel_deployment
 from consistency.cases import CASES
 from consistency.deployment import Deployment, Kind
 from consistency.hosts import Hosts
@@ -27,7 +28,8 @@ from consistency.rounds import Totals, run_round
 from consistency.waiting import Unmet
 from network import Network, demand, end_when_told
 
-KINDS = {kind.name: kind for kind in (Kind("redis", redis=True), Kind("quorum"), Kind("hazelcast", hazelcast=True))}
+KINDS = {kind.name: kind for kind in (Kind("redis", redis=True), Kind("quorum"), Kind("hazelcast", hazelcast=True),
+                                      Kind("shards", shards=len(cluster_deployment.TAGS)))}
 
 
 def run_kind(network: Network, kind: Kind, options: argparse.Namespace) -> dict[str, Totals]:
@@ -36,7 +38,8 @@ def run_kind(network: Network, kind: Kind, options: argparse.Namespace) -> dict[
     pending = [(name, number) for name in results for number in range(1, options.rounds + 1)]
     while pending:
         hosts = Hosts(network, Path(tempfile.mkdtemp(prefix=f"history-{kind.name}-")))
-        deployment = sentinel_deployment.SentinelDeployment(hosts, kind, options.down_after)
+        layout = cluster_deployment.ClusterDeployment if kind.shards else sentinel_deployment.SentinelDeployment
+        deployment = layout(hosts, kind, options.down_after)
         keep = True
         try:
             keep = not run_rounds(deployment, pending, results, options) or options.keep
@@ -97,7 +100,7 @@ def parse_options() -> argparse.Namespace:
         return text.split(",")
 
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--kinds", type=names, default="redis,quorum,hazelcast", help="default: %(default)s")
+    parser.add_argument("--kinds", type=names, default=",".join(KINDS), help="default: %(default)s")
     parser.add_argument("--cases", type=names, default=list(CASES), help="default: all that apply of " + ", ".join(CASES))
     parser.add_argument("--rounds", type=int, default=5, help="rounds of each case; default: %(default)s")
     parser.add_argument("--rate", type=float, default=200, help="operations per second of all clients; default: %(default)s")
@@ -123,7 +126,7 @@ def main() -> None:
     results = {}
     for name in options.kinds:
         end_when_told()
-        with Network(sentinel_deployment.HOSTS) as network:
+        with Network(cluster_deployment.HOSTS if KINDS[name].shards else sentinel_deployment.HOSTS) as network:
             results[name] = run_kind(network, KINDS[name], options)
     print_table(results)
     found = [problem for name, cases in results.items() for problem in problems(KINDS[name], cases)]

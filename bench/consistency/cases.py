@@ -4,6 +4,7 @@ import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
+from .cluster_deployment import ClusterDeployment
 from .deployment import HAZELCAST_PORTS, Deployment, Kind
 from .hosts import Link
 from .sentinel_deployment import MASTER_NAME, SENTINEL_LINKS, SENTINEL_PORT, SENTINELS, SentinelDeployment
@@ -103,7 +104,7 @@ def empty_disk(this: Round) -> None:
     def restart_empty() -> None:
         this.hosts.kill(victim)
         this.hosts.erase_disk(victim)
-        this.deployment.start_empty(victim, this.master)
+        this.sentinels.start_empty(victim, this.master)
 
     if victim == this.master:
         restart_empty()
@@ -134,7 +135,7 @@ def replace_replica(this: Round) -> None:
 
 def kill_raft_leader(this: Round) -> None:
     """Isolates the master, and kills the Raft leader when it publishes an event of the failover: a later one in each round."""
-    leader = eventually("a Raft leader", this.deployment.raft_leader)
+    leader = eventually("a Raft leader", this.sentinels.raft_leader)
     triggers = FAILOVER_EVENTS[(this.number - 1) % len(FAILOVER_EVENTS):]
     with this.deployment.connect(leader, leader, LIMIT_S) as events:
         events.call("PSUBSCRIBE", "*")
@@ -183,6 +184,23 @@ def direct_links_cut(this: Round) -> None:
         this.isolate_master(meanwhile=heal_when_master_is_down)
 
 
+def migration(this: Round) -> None:
+    """Moves the slot in use to another shard and back. Just after the first request, isolates the target or the source."""
+    cluster = this.deployment
+    assert isinstance(cluster, ClusterDeployment)
+    other = cluster.tags[cluster.tags.index(this.tag) - 1]
+    tag, victim = (other, cluster.master(other)) if this.number % 2 else (this.tag, this.master)
+    with this.idle_connections() as idle:
+        require(cluster.request_migration(this.tag, other), "the slot is not in its own shard")
+        this.hosts.drop("partition", this.hosts.links_around([victim]))
+        this.workload.await_writes(tag, this.workload.now(), not_on=victim)
+        this.hosts.heal("partition")
+        cluster.migrate(this.tag, other)
+        this.workload.await_writes(this.tag, this.workload.now())
+        idle.send()
+    cluster.migrate(this.tag, this.tag)
+
+
 @dataclass(frozen=True)
 class Case:
     inject: Callable[[Round], None]
@@ -197,11 +215,12 @@ CASES = {
     "two-partitions": Case(two_partitions),
     "kill-master": Case(kill_master),
     "planned-failover": Case(planned_failover),
-    "empty-disk": Case(empty_disk),
+    "empty-disk": Case(empty_disk, lambda kind: not kind.shards),
     "empty-voter": Case(empty_voter, lambda kind: not kind.redis and not kind.shards),
     "replace-replica": Case(replace_replica, lambda kind: not kind.shards),
     "kill-raft-leader": Case(kill_raft_leader, lambda kind: not kind.redis and not kind.shards),
     "hazelcast-split": Case(hazelcast_split, lambda kind: kind.hazelcast and not kind.shards),
     "direct-links-cut": Case(direct_links_cut, lambda kind: not kind.shards),
+    "migration": Case(migration, lambda kind: kind.shards > 0),
     "pause": Case(pause),
 }

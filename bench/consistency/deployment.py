@@ -52,20 +52,12 @@ class Deployment(abc.ABC):
         """Raises Unmet unless all voters are healthy and name this master."""
 
     @abc.abstractmethod
-    def raft_leader(self) -> str:
-        """Returns the host of the Raft leader."""
-
-    @abc.abstractmethod
     def minority_with(self, master: str, number: int) -> list[str]:
         """Returns the hosts on the master's side of the partition in the round with this number."""
 
     @abc.abstractmethod
     def request_failover(self, tag: str) -> None:
         """Starts a planned failover."""
-
-    @abc.abstractmethod
-    def start_empty(self, host: str, master: str) -> None:
-        """Starts a server whose disk has been erased, in the shard of `master`."""
 
     def port(self, host: str) -> int:
         return SERVER_PORT
