@@ -1,6 +1,7 @@
 package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.client.HeldSlots;
@@ -182,7 +183,10 @@ public final class BlockedClients {
         reply.run();
         session.replies().endReply();
         recorder.served(session, command, args, nanos, errors);
-        endUnit(session, sequence);
+        // A change of the map must be able to reply before the shard has enough copies to commit anything.
+        if (command.has(CommandFlag.WRITE)) {
+            endUnit(session, sequence);
+        }
         endWait(session);
         afterCommand();
     }
