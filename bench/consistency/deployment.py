@@ -14,6 +14,7 @@ SERVER_PORT = 6379
 CLIENT_HOST = "c"
 HAZELCAST_PORTS = "5701-5720"
 QUERY_TIMEOUT_S = 2
+ADMIN_TIMEOUT_S = 15
 
 
 @dataclass(frozen=True)
@@ -67,7 +68,7 @@ class Deployment(abc.ABC):
 
     def call(self, host: str, *command: str | int) -> Any:
         """Runs a command from the node's own host, so that no packet filter applies."""
-        with self.connect(host, host) as connection:
+        with self.connect(host, host, ADMIN_TIMEOUT_S) as connection:
             return connection.call(*command)
 
     def replication(self, host: str) -> dict[str, str]:
