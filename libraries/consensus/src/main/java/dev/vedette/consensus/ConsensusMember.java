@@ -69,7 +69,7 @@ public final class ConsensusMember {
         this.context = context;
         this.address = address;
         this.listener = listener;
-        this.peers = new Peers(context, carrier, this::self);
+        this.peers = new Peers(context, carrier, this::self, this::voteReplied);
         this.workers = new Workers(context);
         this.lifecycle = new Lifecycle(directory, this::sender, this::queueRefresh);
     }
@@ -370,10 +370,8 @@ public final class ConsensusMember {
 
     private void tick() {
         refresh();
-        lifecycle.timeoutFactor = backoff.update(
-                status.term(),
-                status.role() == Role.FOLLOWER && status.leader() != null,
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        lifecycle.timeoutFactor =
+                backoff.update(status.term(), status.role() == Role.FOLLOWER && status.leader() != null, nowMs());
         if (closed || System.nanoTime() - maintainedNs < MAINTENANCE_PERIOD_NS) {
             return;
         }
@@ -407,6 +405,16 @@ public final class ConsensusMember {
             restarting = true;
             workers.run(lifecycle::open).onComplete(done -> restarting = false);
         }
+    }
+
+    private void voteReplied(long roundTripMs) {
+        if (status.leader() == null) {
+            backoff.voteReplied(roundTripMs, nowMs());
+        }
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private void inviteMissedFounders(Founding founding) {

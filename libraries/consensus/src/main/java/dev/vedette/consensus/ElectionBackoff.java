@@ -4,20 +4,28 @@ import java.util.ArrayDeque;
 
 /**
  * Chooses a factor for the election timeouts. Short timeouts give quick failovers, but never elect a leader where a vote
- * and its fsync take longer than they allow. So the factor doubles while terms follow each other quickly, and halves once
+ * and its fsync take longer than they allow. So the factor doubles while terms follow each other quickly or votes arrive too late, and halves once
  * a term has lasted.
  */
 final class ElectionBackoff {
 
     private static final int MAX_FACTOR = 16;
-    private static final int FAILED_TERMS = 4;
+    private static final int FAILURES = 4;
     private static final long WINDOW_MS = 8_000;
     private static final long STABLE_MS = 60_000;
 
-    private final ArrayDeque<Long> termChangesMs = new ArrayDeque<>();
+    private final ArrayDeque<Long> failuresMs = new ArrayDeque<>();
     private int factor = 1;
     private long term;
     private long unchangedSinceMs;
+
+    /** Records the round-trip time of a vote or pre-vote while there is no leader. A late pre-vote starts no term. */
+    void voteReplied(long roundTripMs, long nowMs) {
+        if (roundTripMs > RatisSettings.ELECTION_TIMEOUT_MAX_MS * factor) {
+            failuresMs.add(nowMs);
+            unchangedSinceMs = nowMs;
+        }
+    }
 
     /**
      * Records the current term and returns the factor to use.
@@ -27,14 +35,14 @@ final class ElectionBackoff {
     int update(long currentTerm, boolean following, long nowMs) {
         if (currentTerm > 0 && currentTerm != term) {
             if (term > 0) {
-                termChangesMs.add(nowMs);
+                failuresMs.add(nowMs);
             }
             term = currentTerm;
             unchangedSinceMs = nowMs;
         }
-        termChangesMs.removeIf(changedMs -> nowMs - changedMs > WINDOW_MS * factor);
-        if (termChangesMs.size() >= FAILED_TERMS) {
-            termChangesMs.clear();
+        failuresMs.removeIf(changedMs -> nowMs - changedMs > WINDOW_MS * factor);
+        if (failuresMs.size() >= FAILURES) {
+            failuresMs.clear();
             factor = Math.min(MAX_FACTOR, factor * 2);
         } else if (factor > 1 && following && nowMs - unchangedSinceMs > STABLE_MS) {
             unchangedSinceMs = nowMs;

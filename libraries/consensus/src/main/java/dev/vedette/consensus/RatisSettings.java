@@ -24,7 +24,7 @@ final class RatisSettings {
     /** The leader sends a heartbeat every half of this time. */
     private static final long ELECTION_TIMEOUT_MIN_MS = 250;
 
-    private static final long ELECTION_TIMEOUT_MAX_MS = 400;
+    static final long ELECTION_TIMEOUT_MAX_MS = 400;
     private static final int ENTRIES_PER_SNAPSHOT = 1024;
 
     /** The field keeps the logger, and so its level, from being garbage collected. */

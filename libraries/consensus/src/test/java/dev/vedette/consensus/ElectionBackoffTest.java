@@ -16,6 +16,14 @@ class ElectionBackoffTest {
     }
 
     @Test
+    void lateVotesLengthenThemUntilTheyFit() {
+        for (int reply = 0; reply < 100; reply++) {
+            backoff.voteReplied(1_000, reply * 100L);
+            assertEquals(reply < 3 ? 1 : reply < 7 ? 2 : 4, backoff.update(1, false, reply * 100L));
+        }
+    }
+
+    @Test
     void failingElectionsLengthenThemUntilATermLasts() {
         for (int term = 1; term < 9; term++) {
             assertEquals(term < 5 ? 1 : 2, backoff.update(term, false, term * 500L));

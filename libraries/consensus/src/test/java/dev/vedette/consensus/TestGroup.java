@@ -27,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 
 /** Members in one JVM, connected by a carrier that can be partitioned. A member's name is its address. */
 final class TestGroup implements AutoCloseable {
@@ -88,23 +87,11 @@ final class TestGroup implements AutoCloseable {
             losesNextAppendReply = "";
             return target.receive(request).compose(reply -> Future.failedFuture("connection reset"));
         }
-        // A pre-vote is quick, because it needs no fsync.
-        long delayMs = voteDelayMs > 0 && isVote(request) ? voteDelayMs : 0;
+        long delayMs = Envelope.decode(request).kind() == Envelope.Kind.REQUEST_VOTE ? voteDelayMs : 0;
         return target.receive(request)
                 .compose(reply -> delayMs == 0
                         ? Future.succeededFuture(reply)
                         : vertx.timer(delayMs).map(reply));
-    }
-
-    private static boolean isVote(Buffer request) {
-        Envelope envelope = Envelope.decode(request);
-        try {
-            return envelope.kind() == Envelope.Kind.REQUEST_VOTE
-                    && !RequestVoteRequestProto.parseFrom(envelope.payload().getBytes())
-                            .getPreVote();
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
     }
 
     private static boolean appendsEntries(Buffer request) {
@@ -123,7 +110,7 @@ final class TestGroup implements AutoCloseable {
         losesNextAppendReply = name;
     }
 
-    /** Delays the reply to each vote, as a slow disk does. */
+    /** Delays the reply to each vote and pre-vote, as an overloaded machine does. */
     void delayVotes(long millis) {
         voteDelayMs = millis;
     }

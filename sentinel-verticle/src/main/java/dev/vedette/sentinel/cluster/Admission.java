@@ -89,6 +89,9 @@ final class Admission {
 
     /** Requests admission from a host, unless this node is joining another one. */
     Future<Progress> join(String address, String nodeId) {
+        if (requesting && hostId.equals(nodeId)) {
+            return Future.succeededFuture(Progress.IN_PROGRESS);
+        }
         if (requesting || isFounding() || (isJoining() && !hostId.equals(nodeId))) {
             return Future.succeededFuture(new Progress(true, "the node is joining another node"));
         }

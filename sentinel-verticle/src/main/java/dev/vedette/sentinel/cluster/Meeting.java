@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 final class Meeting {
 
     private static final long REPLY_IF_UNREACHABLE_MS = 1_000;
-    private static final long TIMEOUT_MS = 30_000;
+    private static final long TIMEOUT_MS = 50_000;
 
     private final ClusterNode node;
     private final Peers peers;
