@@ -3,7 +3,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
-.PHONY: bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
+.PHONY: bench-cluster-failover test-control-plane bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
@@ -78,6 +78,10 @@ test-checker: ## Unit-test the history checker.
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
 	bench/check_history.py $(ARGS)
 
+test-control-plane: ## Check the Raft log's size over 100,000 changes, and the control traffic of 1,000 simulated nodes; 3 min.
+	@$(MAKE) test-one T=ConsensusMemberIT ARGS=-Dvedette.raft.changes=100000
+	@$(MAKE) test-one T=ControlTrafficIT ARGS=-Dvedette.cluster.nodes=1000
+
 test-model: ## Check 1,000 seeded sequences of operator actions against a model; 5 min. SEED=42 replays one.
 	@$(MAKE) test-one T=OperatorActionsIT \
 		ARGS="$(if $(SEED),-Dvedette.model.seed=$(SEED) -Dvedette.model.sequences=1,-Dvedette.model.sequences=1000)"
@@ -139,6 +143,9 @@ bench-partition: ## Lost writes and recovery time in network partitions. Needs r
 
 bench-cluster: ## Throughput and memory of one node in cluster mode beside standalone mode, and the same for Valkey; 10 min.
 	scripts/with-peers.sh sh -c 'PEER="$$VALKEY9" bench/cluster.py $(ARGS)'
+
+bench-cluster-failover: ## A shard's failover time and the control traffic, beside a Valkey cluster; 5 min. ARGS="--shards 15" gives 30 nodes.
+	scripts/with-peers.sh sh -c 'PEER="$$VALKEY9" bench/cluster_failover.py $(ARGS)'
 
 bench-quorum: ## Quorum mode's throughput beside asynchronous replication and Valkey's WAIT, and its recovery times; 5 min.
 	scripts/with-peers.sh bench/quorum.py $(ARGS)
