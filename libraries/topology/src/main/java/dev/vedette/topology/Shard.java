@@ -12,6 +12,7 @@ import java.util.List;
  * @param minOffset the replication offset at which the last slot import was complete
  * @param leftovers slots of which the shard may hold keys that are not data: an unfinished or aborted import, or the original
  *     of a committed export. A slot stays listed until the shard gains it, because a node may restart from old files.
+ * @param mayHaveLostWrites true once a master that served clients was replaced by a copy that may have lacked its writes
  */
 public record Shard(
         String id,
@@ -23,7 +24,8 @@ public record Shard(
         int minInSync,
         SlotSet slots,
         long minOffset,
-        SlotSet leftovers) {
+        SlotSet leftovers,
+        boolean mayHaveLostWrites) {
 
     /** How far the shard has got with quorum mode. Only ENFORCED carries the guarantee. */
     public enum Phase {
@@ -43,7 +45,17 @@ public record Shard(
     /** Returns a shard without a slot, whose only copy is the leader's. */
     static Shard of(String id, long version, long epoch, Leader leader, Phase phase, int minInSync) {
         return new Shard(
-                id, version, epoch, leader, phase, List.of(leader.copy()), minInSync, SlotSet.EMPTY, 0, SlotSet.EMPTY);
+                id,
+                version,
+                epoch,
+                leader,
+                phase,
+                List.of(leader.copy()),
+                minInSync,
+                SlotSet.EMPTY,
+                0,
+                SlotSet.EMPTY,
+                false);
     }
 
     public boolean ledBy(String nodeId) {
@@ -56,27 +68,57 @@ public record Shard(
     }
 
     Shard withVersion(long value) {
-        return new Shard(id, value, epoch, leader, phase, inSync, minInSync, slots, minOffset, leftovers);
+        return new Shard(
+                id, value, epoch, leader, phase, inSync, minInSync, slots, minOffset, leftovers, mayHaveLostWrites);
     }
 
     Shard withLeader(long newEpoch, Leader value) {
-        return new Shard(id, version, newEpoch, value, phase, inSync, minInSync, slots, minOffset, leftovers);
+        return new Shard(
+                id, version, newEpoch, value, phase, inSync, minInSync, slots, minOffset, leftovers, mayHaveLostWrites);
     }
 
     Shard withInSync(Phase newPhase, List<Copy> copies, int minimum) {
-        return new Shard(id, version, epoch, leader, newPhase, copies, minimum, slots, minOffset, leftovers);
+        return new Shard(
+                id, version, epoch, leader, newPhase, copies, minimum, slots, minOffset, leftovers, mayHaveLostWrites);
+    }
+
+    Shard withPossibleLoss(boolean lossy) {
+        return new Shard(
+                id,
+                version,
+                epoch,
+                leader,
+                phase,
+                inSync,
+                minInSync,
+                slots,
+                minOffset,
+                leftovers,
+                mayHaveLostWrites || lossy);
     }
 
     Shard withSlots(SlotSet value) {
         return new Shard(
-                id, version, epoch, leader, phase, inSync, minInSync, value, minOffset, leftovers.minus(value));
+                id,
+                version,
+                epoch,
+                leader,
+                phase,
+                inSync,
+                minInSync,
+                value,
+                minOffset,
+                leftovers.minus(value),
+                mayHaveLostWrites);
     }
 
     Shard withLeftovers(SlotSet value) {
-        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, slots, minOffset, value);
+        return new Shard(
+                id, version, epoch, leader, phase, inSync, minInSync, slots, minOffset, value, mayHaveLostWrites);
     }
 
     Shard withMinOffset(long value) {
-        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, slots, value, leftovers);
+        return new Shard(
+                id, version, epoch, leader, phase, inSync, minInSync, slots, value, leftovers, mayHaveLostWrites);
     }
 }

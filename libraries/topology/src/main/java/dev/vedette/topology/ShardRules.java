@@ -49,6 +49,7 @@ final class ShardRules {
         }
         draft.put(shard.withLeader(draft.nextEpoch(), leader)
                 .withInSync(shard.phase(), inSync, shard.minInSync())
+                .withPossibleLoss(shard.phase() == Phase.ENFORCED ? !complete : shard.phase() != Phase.FOUNDING)
                 .withMinOffset(change.offset() >= shard.minOffset() ? shard.minOffset() : 0));
         draft.put(node.withFailed(false));
         draft.abortMigrations(shard.id());

@@ -183,16 +183,18 @@ final class FullSyncs {
             return;
         }
         int waiting = 0;
+        boolean urgent = false;
         long firstMillis = Long.MAX_VALUE;
         for (Replica replica : replicas.all()) {
             if (waitsFor(contents, replica)) {
                 waiting++;
+                urgent |= replica.link.counted();
                 firstMillis = Math.min(firstMillis, replica.sinceMillis);
             }
         }
         long dueMillis = firstMillis + config.disklessSyncDelaySeconds() * 1000L - node.nowMillis();
         int enough = config.disklessSyncMaxReplicas();
-        if (!config.disklessSync() || (enough > 0 && waiting >= enough) || dueMillis <= 0) {
+        if (!config.disklessSync() || urgent || (enough > 0 && waiting >= enough) || dueMillis <= 0) {
             start();
             return;
         }

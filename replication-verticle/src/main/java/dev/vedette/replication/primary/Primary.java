@@ -103,7 +103,7 @@ public final class Primary {
         }
         node.log().log(INFO, "Replica " + replica.name + " asks for synchronization");
         backlogs.returned(replica);
-        if (config.disableTcpNodelay() && replica.socket() instanceof NetSocketInternal internal) {
+        if (config.disableTcpNodelay() && !link.counted() && replica.socket() instanceof NetSocketInternal internal) {
             internal.channelHandlerContext().channel().config().setOption(ChannelOption.TCP_NODELAY, false);
         }
         if (!link.bareSync()) {

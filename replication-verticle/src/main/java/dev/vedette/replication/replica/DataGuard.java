@@ -48,7 +48,7 @@ final class DataGuard {
     Future<Void> admit(ReplicationConfig config, Follow master, String replid) {
         StreamIdentity mine = node.history().identity();
         Backlog backlog = node.history().backlog();
-        boolean mayLose = backlog != null && backlog.historyBytes() > 0;
+        boolean mayLose = master.savesLostWrites() && backlog != null && backlog.historyBytes() > 0;
         if (replid.equals(mine.replid()) || (!mayLose && !config.refuseEmptyMaster())) {
             return Future.succeededFuture();
         }
@@ -59,13 +59,13 @@ final class DataGuard {
                         node.log().log(
                                 INFO,
                                 "Could not read the master's replication IDs from INFO: " + reason(answer.cause()));
-                        return saveLostWrites(config, mine, MasterInfo.UNRELATED);
+                        return saveLostWrites(config, master, mine, MasterInfo.UNRELATED);
                     }
                     long shared = facts.sharedWith(mine);
                     boolean suspicious = facts.empty() && shared == MasterInfo.UNRELATED;
                     return suspicious && config.refuseEmptyMaster()
                             ? refuseIfThereAreKeys(config, master)
-                            : saveLostWrites(config, mine, shared);
+                            : saveLostWrites(config, master, mine, shared);
                 });
     }
 
@@ -79,7 +79,7 @@ final class DataGuard {
                                     + " is empty (or recently started empty) and has an unrelated replication ID; this replica"
                                     + " has " + count
                                     + " keys. To sync anyway, run CONFIG SET replica-refuse-empty-master no"))
-                    : saveLostWrites(config, node.history().identity(), MasterInfo.UNRELATED);
+                    : saveLostWrites(config, master, node.history().identity(), MasterInfo.UNRELATED);
         });
     }
 
@@ -87,7 +87,10 @@ final class DataGuard {
      * Saves the stream after offset {@code shared}. If that is unknown, uses the last offset that another node
      * received.
      */
-    private Future<Void> saveLostWrites(ReplicationConfig config, StreamIdentity mine, long shared) {
+    private Future<Void> saveLostWrites(ReplicationConfig config, Follow master, StreamIdentity mine, long shared) {
+        if (!master.savesLostWrites()) {
+            return Future.succeededFuture();
+        }
         long from = shared == MasterInfo.UNRELATED ? node.history().sharedOffset() : shared;
         Backlog backlog = node.history().backlog();
         if (backlog == null || from < 0 || from >= mine.offset() || backlog.end() != mine.offset()) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.replication.TestConfig;
 import dev.vedette.replication.replica.Handshake.Step;
@@ -56,6 +57,30 @@ class HandshakeTest {
         Step.Full full = assertInstanceOf(Step.Full.class, handshake.line("+FULLRESYNC " + A + " 1234"));
         assertEquals(A, full.replid());
         assertEquals(1234, full.offset());
+    }
+
+    private static Handshake identified() {
+        Handshake handshake = new Handshake(config(null, null, null), true, LOG);
+        handshake.line("+PONG");
+        handshake.line("+OK");
+        handshake.line("+OK");
+        assertInstanceOf(Step.AskIdentity.class, handshake.line("+OK"));
+        assertEquals(
+                resp("REPLCONF", "quorum", "cluster", "7", "node", "copy", "next"),
+                handshake
+                        .identify(new CopyIdentity("cluster", 7, "node", "copy", "next"))
+                        .toString());
+        return handshake;
+    }
+
+    @Test
+    void aFencedLinkNeverSynchronizesWithoutTheMastersConsent() {
+        assertInstanceOf(Step.Fenced.class, identified().line("-ERR Unrecognized REPLCONF option: quorum"));
+
+        Handshake accepted = identified();
+        assertInstanceOf(Step.AskPosition.class, accepted.line("+OK"));
+        accepted.psync(null, false);
+        assertInstanceOf(Step.Retry.class, accepted.line("-ERR unknown command 'PSYNC'"));
     }
 
     @Test

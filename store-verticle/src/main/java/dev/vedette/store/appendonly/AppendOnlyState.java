@@ -25,6 +25,9 @@ public final class AppendOnlyState implements ReplyGate.Reader {
     /** True during DEBUG LOADAOF. Replication from a master must not start meanwhile. */
     public boolean reloading;
 
+    /** True if the data was loaded from files that a server wrote, though the end of the last may be unverified. */
+    public boolean loadedOwnFiles;
+
     public boolean rewriteInProgress;
     public boolean rewriteScheduled;
     /** Wall-clock start time of the current rewrite. */

@@ -24,8 +24,10 @@ record CopyFile(Path path) {
      *
      * @param fsynced true if the AOF does so at all times, and ends at or after {@code offset}; false if the data was
      *     saved at shutdown, at exactly {@code replid} and {@code offset}
+     * @param aofDirectory the inode number of the AOF's directory
+     * @param bootId the {@link #bootId} at the time of the claim
      */
-    record Claim(String copyId, boolean fsynced, String replid, long offset) {}
+    record Claim(String copyId, boolean fsynced, String replid, long offset, String aofDirectory, String bootId) {}
 
     record Contents(Claim claim, String inode) {}
 
@@ -38,7 +40,7 @@ record CopyFile(Path path) {
     Claim read() {
         try {
             Contents contents = MapJson.read(Files.readString(path, StandardCharsets.UTF_8), Contents.class);
-            return contents.inode().equals(inode()) ? contents.claim() : null;
+            return contents.inode().equals(inode(path)) ? contents.claim() : null;
         } catch (IOException | IllegalArgumentException invalid) {
             return null;
         }
@@ -46,7 +48,7 @@ record CopyFile(Path path) {
 
     void write(Claim claim) throws IOException {
         Files.write(path, new byte[0]);
-        Files.writeString(path, MapJson.write(new Contents(claim, inode())) + "\n", StandardCharsets.UTF_8);
+        Files.writeString(path, MapJson.write(new Contents(claim, inode(path))) + "\n", StandardCharsets.UTF_8);
         Fsync.path(path);
         Fsync.parentOf(path);
     }
@@ -57,10 +59,23 @@ record CopyFile(Path path) {
         }
     }
 
-    /** Leaves out the device number, which can change at a reboot. */
-    private String inode() throws IOException {
-        Matcher inode = INODE.matcher(String.valueOf(
-                Files.readAttributes(path, BasicFileAttributes.class).fileKey()));
-        return inode.find() ? inode.group(1) : "";
+    /** Returns the id of this boot of the machine, or an empty string if the OS has none. */
+    static String bootId() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+        } catch (IOException notLinux) {
+            return "";
+        }
+    }
+
+    /** Returns a file's inode number, or an empty string. The device number is left out, because a reboot can change it. */
+    static String inode(Path file) {
+        try {
+            Matcher inode = INODE.matcher(String.valueOf(
+                    Files.readAttributes(file, BasicFileAttributes.class).fileKey()));
+            return inode.find() ? inode.group(1) : "";
+        } catch (IOException missing) {
+            return "";
+        }
     }
 }

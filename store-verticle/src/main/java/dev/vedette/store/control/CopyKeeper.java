@@ -60,6 +60,10 @@ final class CopyKeeper {
         return fsyncedFrom < 0 ? Long.MAX_VALUE : dataset.appendOnly.progress.syncedOffset();
     }
 
+    private String aofDirectory() {
+        return CopyFile.inode(instance.config.getPath("appenddirname"));
+    }
+
     private CopyFile file() {
         return CopyFile.beside(StateFile.path(instance.config));
     }
@@ -69,13 +73,15 @@ final class CopyKeeper {
         CopyFile file = file();
         CopyFile.Claim claim = file.read();
         boolean intact = claim != null
-                && loaded != null
-                && !loaded.localWrites()
-                && (claim.fsynced()
-                        ? fromAof && loaded.offset() >= claim.offset()
-                        : loaded.replid().equals(claim.replid()) && loaded.offset() == claim.offset());
+                && (loaded == null ? isCutByPowerLoss(claim) : matches(claim, loaded, fromAof))
+                && (!claim.fsynced() || claim.aofDirectory().equals(aofDirectory()));
         claimed = file;
-        if (claim != null && intact && claim.fsynced() && isFsyncAlways()) {
+        if (claim != null
+                && intact
+                && loaded != null
+                && claim.fsynced()
+                && claim.bootId().equals(CopyFile.bootId())
+                && isFsyncAlways()) {
             requireFsync(claim.offset());
         } else {
             intact &= revoke();
@@ -89,11 +95,29 @@ final class CopyKeeper {
         }
     }
 
+    private static boolean matches(CopyFile.Claim claim, ReplicationPoint loaded, boolean fromAof) {
+        return !loaded.localWrites()
+                && (claim.fsynced()
+                        ? fromAof && loaded.offset() >= claim.offset()
+                        : loaded.replid().equals(claim.replid()) && loaded.offset() == claim.offset());
+    }
+
+    /**
+     * Returns whether a reboot explains why the AOF's position cannot be verified. A power loss removes only bytes that
+     * were not fsynced, and so not acknowledged. Without a reboot, someone has edited the file.
+     */
+    private boolean isCutByPowerLoss(CopyFile.Claim claim) {
+        return claim.fsynced()
+                && dataset.appendOnly.loadedOwnFiles
+                && !claim.bootId().equals(CopyFile.bootId());
+    }
+
     private boolean isFsyncAlways() {
         return dataset.control.writeQuorum
                 && dataset.appendOnly.progress.isOn()
                 && dataset.appendOnly.writeError == null
-                && instance.config.getString("appendfsync").equals("always");
+                && instance.config.getString("appendfsync").equals("always")
+                && !instance.config.getBool("no-appendfsync-on-rewrite");
     }
 
     /** Starts or stops vouching for the AOF, following the configuration and the disk's health. */
@@ -108,7 +132,7 @@ final class CopyKeeper {
         } else if (fsyncedFrom < 0) {
             requireFsync(dataset.changes.offset());
         } else if (claimed == null && heldOffset() >= fsyncedFrom && instance.clock.nowMillis() >= retryAtMillis) {
-            claim(new CopyFile.Claim(copyId, true, "", fsyncedFrom));
+            claim(new CopyFile.Claim(copyId, true, "", fsyncedFrom, aofDirectory(), CopyFile.bootId()));
         }
     }
 
@@ -159,9 +183,8 @@ final class CopyKeeper {
     /** Records the position at a clean shutdown. The next start compares it with the data that it loads. */
     void shutDown() {
         shutDown = true;
-        boolean vouching = claimed != null && fsyncedFrom >= 0;
-        if (dataset.control.writeQuorum && dataset.replication.streamKept && !vouching) {
-            claim(new CopyFile.Claim(copyId, false, dataset.replication.replid(), dataset.changes.offset()));
+        if (dataset.control.writeQuorum && dataset.replication.streamKept) {
+            claim(new CopyFile.Claim(copyId, false, dataset.replication.replid(), dataset.changes.offset(), "", ""));
         }
     }
 

@@ -130,6 +130,12 @@ final class QuorumDriver implements ReplicationReports.ReplicaListener {
         roles.begin(map == null);
         started = true;
         if (map != null) {
+            if (!map.sharded()) {
+                instance.log.log(
+                        Level.INFO,
+                        "This server is in quorum mode (" + StateFile.path(instance.config)
+                                + "). It serves no keys until the sentinels have confirmed its role.");
+            }
             roleSwitch.beginDetached();
             takeRole(map);
         }
@@ -178,7 +184,7 @@ final class QuorumDriver implements ReplicationReports.ReplicaListener {
         if (newRole || !map.writeQuorum().enabled()) {
             commits.stop(newRole && !releasedAsMaster);
         }
-        if (newRole && !releasedAsMaster) {
+        if (newRole ? !releasedAsMaster : !map.writeQuorum().enabled()) {
             links.closeAll();
         }
         followMode();
@@ -197,6 +203,7 @@ final class QuorumDriver implements ReplicationReports.ReplicaListener {
         dataset.control.writeQuorum = map != null && map.writeQuorum().enabled();
         instance.settings.forceReadOnlyReplica(dataset.control.writeQuorum);
         awaitsMap &= map == null;
+        roleSwitch.observe(state);
         if (map != null && !started) {
             roleSwitch.configure(map, state.self().nodeId());
         }
@@ -342,8 +349,11 @@ final class QuorumDriver implements ReplicationReports.ReplicaListener {
         return Math.min(state.committed(), copies.heldOffset());
     }
 
-    /** Returns for how long this master has been unable to commit, or 0. */
+    /** Returns for how long this master has been unable to commit, or 0 if it can or a failover would not help. */
     long blockedMillis() {
+        if (state.blocker() == Blocker.TOO_FEW_COPIES) {
+            return 0; // the replicas are still synchronizing
+        }
         return Math.max(state.blockedMs(now()), commits.overdueMillis(now()));
     }
 

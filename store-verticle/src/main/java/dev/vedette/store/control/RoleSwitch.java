@@ -10,6 +10,7 @@ import dev.vedette.store.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Shard;
+import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -31,6 +32,11 @@ final class RoleSwitch {
     private final Roles roles;
     private @Nullable Link link;
     private boolean detached;
+
+    /** Whether this node's data comes from the group, so that the in-sync set has every confirmed write in it. */
+    private boolean member;
+
+    private boolean mayLoseWrites = true;
 
     RoleSwitch(Instance instance, Dataset dataset, ClientRegistry registry, Dispatcher dispatcher, Roles roles) {
         this.instance = instance;
@@ -72,6 +78,18 @@ final class RoleSwitch {
         return master.portFor(instance.config.getBool("tls-replication"));
     }
 
+    /** Decides whether writes that a full sync discards could have been confirmed, and so are saved to a file. */
+    void observe(QuorumState state) {
+        Shard shard = state.shard();
+        if (shard == null || shard.phase() != Shard.Phase.ENFORCED) {
+            member = false;
+        } else {
+            member |= shard.inSync().stream()
+                    .anyMatch(copy -> copy.nodeId().equals(state.self().nodeId()));
+        }
+        mayLoseWrites = shard == null || !member || shard.mayHaveLostWrites();
+    }
+
     /** Takes no role at start-up, because the stored map may be outdated. */
     void beginDetached() {
         detached = dataset.replication.isReplica();
@@ -110,7 +128,7 @@ final class RoleSwitch {
         if (epoch == 0) {
             roles.follow(wanted.host, wanted.port, false);
         } else {
-            roles.followFenced(wanted.host, wanted.port);
+            roles.followFenced(wanted.host, wanted.port, mayLoseWrites);
         }
         instance.log.log(Level.INFO, "REPLICAOF " + wanted.host + ":" + wanted.port + " enabled (by the map)");
         return true;

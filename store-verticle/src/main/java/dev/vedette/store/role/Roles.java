@@ -136,15 +136,19 @@ public final class Roles {
         outbox.tell(new ToReplication.Follow(replication().term(), host, port, byFailover));
     }
 
-    /** Becomes a replica in quorum mode, which follows the given master only while that leads the map's epoch. */
-    public void followFenced(String host, int port) {
+    /**
+     * Becomes a replica in quorum mode, which follows the given master only while that leads the map's epoch.
+     *
+     * @param mayLoseWrites false if no write that only this server has was ever confirmed to a client
+     */
+    public void followFenced(String host, int port, boolean mayLoseWrites) {
         becomeReplica(host, port);
         if (dataset.changes.hasLocalWrites()) {
             replication().renew(); // forces a full sync, because this data is not a copy of the master's
             outbox.sendIdentity(false, true);
         }
         outbox.tell(new ToReplication.SavedUpTo(dataset.appendOnly.progress.syncedOffset()));
-        outbox.tell(new ToReplication.Follow(replication().term(), host, port, false, true));
+        outbox.tell(new ToReplication.Follow(replication().term(), host, port, false, true, mayLoseWrites));
     }
 
     /** Closes a replica's link to its master, and opens no other. */

@@ -11,6 +11,7 @@ import dev.vedette.testkit.TestClient;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Copy;
 import dev.vedette.topology.Founding;
+import dev.vedette.topology.MapChange;
 import dev.vedette.topology.MapJson;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
@@ -20,8 +21,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +60,9 @@ class QuorumNodeIT {
             assertEquals("OK", a.call("SET", "k", "v"));
             assertEquals("v", group.b.call("GET", "k"));
             assertEquals("v", group.c.call("GET", "k"));
+
+            a.call("EVAL", "redis.set_repl(redis.REPL_NONE) redis.call('set', 'scripted', 'v')", "0");
+            assertEquals("v", group.c.call("GET", "scripted"));
 
             assertStarts("READONLY", group.b.call("SET", "k", "w"));
             assertStarts("ERR REPLICAOF is not allowed in quorum mode", group.b.call("REPLICAOF", "NO", "ONE"));
@@ -181,6 +188,7 @@ class QuorumNodeIT {
             }
             group.voteUntilInSync(a, group.b, group.c);
             assertEquals("new", a.call("GET", "k"));
+            assertEquals("absent", a.info("lost_writes")); // none of its extra writes was confirmed
         }
     }
 
@@ -305,7 +313,7 @@ class QuorumNodeIT {
     }
 
     private static void assertResumes(QuorumGroup group, Server master, String value) throws IOException {
-        assertStarts("NOREPLICAS", group.a.call("GET", "k"));
+        assertEquals(0, master.report().leadingEpoch());
         assertTrue(group.promote(master).accepted());
         group.voteUntilInSync(group.a, group.b, group.c);
         assertEquals(value, master.call("GET", "k"));
@@ -337,7 +345,7 @@ class QuorumNodeIT {
             b.stop();
             c.stop();
             Files.copy(older, b.home.resolve("dump.rdb"), StandardCopyOption.REPLACE_EXISTING);
-            Path claim = c.home.resolve("quorum-" + c.port + ".json.copy");
+            Path claim = claimOf(c);
             Files.move(Files.copy(claim, directory.resolve("clone")), claim, StandardCopyOption.REPLACE_EXISTING);
             b.start();
             c.start();
@@ -356,7 +364,11 @@ class QuorumNodeIT {
             assertEquals(List.of(true, true, true), restartAll(group, false));
             assertResumes(group, group.b, "1");
 
+            assertEquals(List.of(true, true, true), restartAll(group, true));
+            assertResumes(group, group.b, "1");
+
             group.b.call("SET", "k", "2");
+            awaitClaim(group.b, true);
             awaitClaim(group.a, true);
             group.c.call("CONFIG", "SET", "appendfsync", "everysec");
             awaitClaim(group.c, false);
@@ -367,8 +379,67 @@ class QuorumNodeIT {
         }
     }
 
+    @Test
+    void anAofThatCannotBeVerifiedKeepsItsCopyOnlyAfterAReboot() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, "appendonly yes", "appendfsync always").found("one")) {
+            List<Server> replicas = List.of(group.b, group.c);
+            replicas.forEach(replica -> awaitClaim(replica, true));
+            group.a.call("SET", "k", "1");
+            for (Server replica : replicas) {
+                replica.kill();
+                // Bytes that no checkpoint describes, as when a power loss keeps the AOF's last write but not its
+                // record.
+                try (Stream<Path> files = Files.list(replica.home.resolve("appendonlydir"))) {
+                    Path last = files.filter(file -> file.toString().endsWith(".incr.aof"))
+                            .max(Comparator.naturalOrder())
+                            .orElseThrow();
+                    Files.writeString(last, "*1\r\n$4\r\nPING\r\n", StandardOpenOption.APPEND);
+                }
+            }
+            Path claim = claimOf(group.b);
+            Files.writeString(claim, Files.readString(claim).replace("\"bootId\":\"", "\"bootId\":\"earlier"));
+            replicas.forEach(Server::start);
+            assertTrue(group.shard().inSync().contains(group.b.report().copy()));
+            assertFalse(group.shard().inSync().contains(group.c.report().copy()));
+
+            group.a.kill();
+            group.vote(group.b, group.c);
+            assertTrue(group.promote(group.b).accepted());
+            group.voteUntilInSync(group.b, group.c);
+            assertEquals("1", group.b.call("GET", "k"));
+        }
+    }
+
+    @Test
+    void writesThatAForcedPromotionDiscardsAreSavedToAFile() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON).found("one")) {
+            Server a = group.a;
+            group.c.kill();
+            group.voteUntilInSync(a, group.b);
+            a.call("SET", "k", "confirmed");
+            group.b.kill();
+            group.c.start();
+            group.c.report().proposals().forEach(group::apply);
+            assertFalse(group.promote(group.c).accepted());
+            Shard shard = group.shard();
+            group.apply(new MapChange.Promote(
+                    shard.id(), shard.version(), group.c.report().asLeader(), 0, List.of(), true));
+            group.c.put();
+            assertStarts("NOREPLICAS", group.c.call("GET", "k"));
+            assertEquals(0, group.c.report().blockedMs());
+
+            group.voteUntilInSync(group.c, a);
+            assertEquals("0", a.call("DBSIZE"));
+            assertEquals("1", a.info("lost_writes"));
+        }
+    }
+
+    private static Path claimOf(Server server) {
+        return server.home.resolve("quorum-" + server.port + ".json.copy");
+    }
+
     private static void awaitClaim(Server server, boolean exists) {
-        Path claim = server.home.resolve("quorum-" + server.port + ".json.copy");
+        Path claim = claimOf(server);
         Eventually.equal("the claim of " + server, exists, () -> Files.exists(claim) && Files.size(claim) > 0);
     }
 

@@ -65,6 +65,7 @@ public sealed interface ToReplication {
      * @param contents the selection made by REPLCONF rdb-filter-only; anything but ALL is sent diskless and requires
      *     {@code eof}
      * @param profile the replica's version, and the features that it needs for a full sync
+     * @param counted REPLCONF QUORUM: clients may be waiting for this replica, so nothing is delayed to save bandwidth
      */
     record ReplicaLink(
             long clientId,
@@ -79,7 +80,8 @@ public sealed interface ToReplication {
             long offset,
             boolean rdbOnly,
             SnapshotContents contents,
-            ReplicaProfile profile)
+            ReplicaProfile profile,
+            boolean counted)
             implements ToReplication {}
 
     /**
@@ -90,11 +92,13 @@ public sealed interface ToReplication {
      * @param failover true to send PSYNC with the FAILOVER argument; the result arrives as {@link
      *     ToStore.FailoverAnswered}
      * @param fenced true in quorum mode: the master must accept this node's {@link CopyIdentity} before PSYNC
+     * @param savesLostWrites false if the master is known to have every write that was confirmed to a client
      */
-    record Follow(long term, String host, int port, boolean failover, boolean fenced) implements ToReplication {
+    record Follow(long term, String host, int port, boolean failover, boolean fenced, boolean savesLostWrites)
+            implements ToReplication {
         /** Follows a master by plain replication. */
         public Follow(long term, String host, int port, boolean failover) {
-            this(term, host, port, failover, false);
+            this(term, host, port, failover, false, true);
         }
     }
 

@@ -400,7 +400,8 @@ public final class ReplicationCommands {
                 offset,
                 details.rdbOnly,
                 contents,
-                profile));
+                profile,
+                details.identity != null));
     }
 
     /** Returns the replica's announced IP address, or its remote address if it announced none. */

@@ -121,7 +121,8 @@ public final class Scripting implements Scripts {
     @Override
     public boolean propagates() {
         ScriptRun run = current;
-        return run == null || run.propagates;
+        // In quorum mode every write must reach the replicas, or a failover would lose it.
+        return run == null || run.propagates || dataset.control.writeQuorum;
     }
 
     @Override

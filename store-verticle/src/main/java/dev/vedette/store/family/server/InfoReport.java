@@ -223,7 +223,7 @@ final class InfoReport {
             watching += session.watched == null ? 0 : 1;
             Session.Wait wait = session.waiting;
             blocked += session.postponed ? 1 : 0;
-            if (wait != null) {
+            if (wait != null && !session.options.voter) {
                 blocked++;
                 withDeadline += wait.deadlineMillis() == Long.MAX_VALUE ? 0 : 1;
             }
