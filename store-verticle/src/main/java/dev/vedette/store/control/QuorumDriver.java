@@ -129,6 +129,10 @@ final class QuorumDriver implements ReplicationReports.ReplicaListener {
         }
         roles.begin(map == null);
         started = true;
+        boolean inGroup = (state.map() != null || awaitsMap) && !instance.config.getBool("cluster-enabled");
+        if (inGroup && dataset.replication.isReplica()) {
+            roleSwitch.closeClients(); // ROLE said master during the load
+        }
         if (map != null) {
             if (!map.sharded()) {
                 instance.log.log(

@@ -142,7 +142,7 @@ final class RoleSwitch {
     }
 
     /** Sentinel-aware clients check the role only when they connect, so they must connect again. */
-    private void closeClients() {
+    void closeClients() {
         for (Session session : List.copyOf(registry.all())) {
             if (session.kind == Session.Kind.NORMAL
                     && !session.options.voter

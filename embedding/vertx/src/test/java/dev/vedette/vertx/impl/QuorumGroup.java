@@ -15,6 +15,7 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Outcome;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.WriteQuorum;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class QuorumGroup implements AutoCloseable {
         final int port;
         final Path home;
         private final List<String> lines = new ArrayList<>();
-        private @Nullable EmbeddedServer running;
+        private volatile @Nullable EmbeddedServer running;
 
         private Server(int port, Path home) {
             this.port = port;
@@ -72,10 +73,15 @@ final class QuorumGroup implements AutoCloseable {
         }
 
         void start() {
+            begin().await();
+        }
+
+        /** Starts the server. The future completes when it has loaded its data. */
+        Future<?> begin(String... directives) {
+            lines.addAll(List.of(directives));
             EmbeddedServer server = new EmbeddedServer(
                     () -> ServerConfig.of(home, lines.toArray(String[]::new)), System::getLogger, () -> 0, () -> {});
-            vertx.deployVerticle(server).await();
-            running = server;
+            return vertx.deployVerticle(server).andThen(deployed -> running = deployed.succeeded() ? server : null);
         }
 
         /** Shuts down as on SIGTERM. */

@@ -17,6 +17,7 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.vertx.impl.QuorumGroup.Server;
 import dev.vedette.wire.resp.Reply;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -298,6 +299,25 @@ class QuorumNodeIT {
             assertEquals("w", a.call("GET", "k"));
             assertEquals("no-failover", a.info("master_failover_state"));
             assertEquals(before, a.report().copy());
+        }
+    }
+
+    @Test
+    void aClientThatSawAMasterDuringTheLoadIsClosedIfTheServerBecomesAReplica() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON).found("one")) {
+            Server a = group.a;
+            a.call("SET", "k", "old");
+            a.call("SAVE");
+            a.kill();
+            assertTrue(group.promote(group.b).accepted());
+            Future<?> loaded = a.begin("key-load-delay 1500000");
+            a.awaitInfo("loading", "1");
+            TestClient client = a.client();
+            assertEquals("master", client.info("replication", "role"));
+            a.put();
+            loaded.await();
+            assertEquals("slave", a.info("role"));
+            assertEquals("", client.readToEnd());
         }
     }
 
