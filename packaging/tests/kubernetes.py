@@ -41,18 +41,23 @@ def control_plane() -> Path:
     (home / "kubeconfig").chmod(0o600)
     os.environ.update(KUBECONFIG=str(home / "kubeconfig"), KUBECACHEDIR=str(home / "cache"))
 
-    def start(*command: str) -> None:
+    def start(*command: str) -> subprocess.Popen[bytes]:
         with open(home / f"{command[0]}.log", "w") as log:
-            process = subprocess.Popen(command, stdout=log, stderr=log, cwd=home)
+            process = subprocess.Popen(command, stdout=log, stderr=log, cwd=home, start_new_session=True)
         atexit.register(process.wait)
         atexit.register(process.kill)
+        return process
+
+    def is_ready() -> bool:
+        assert api.poll() is None, (home / "kube-apiserver.log").read_text()[-2000:]
+        return attempt("kubectl", "get", "--raw=/readyz").returncode == 0
 
     start("etcd", "--unsafe-no-fsync")
-    start("kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", f"--advertise-address={GATEWAY}", f"--secure-port={API_PORT}",
-          f"--tls-cert-file={certificate}", f"--tls-private-key-file={key}", "--token-auth-file=tokens", "--authorization-mode=RBAC",
-          f"--service-account-key-file={key}", f"--service-account-signing-key-file={key}", f"--service-account-issuer={server}",
-          "--service-cluster-ip-range=10.96.0.0/16")
-    wait_until("the API server is ready", lambda: attempt("kubectl", "get", "--raw=/readyz").returncode == 0)
+    api = start("kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", f"--advertise-address={GATEWAY}", f"--secure-port={API_PORT}",
+                f"--tls-cert-file={certificate}", f"--tls-private-key-file={key}", "--token-auth-file=tokens", "--authorization-mode=RBAC",
+                f"--service-account-key-file={certificate}", f"--service-account-signing-key-file={key}",
+                f"--service-account-issuer={server}", "--service-cluster-ip-range=10.96.0.0/16")
+    wait_until("the API server is ready", is_ready)
     start("kube-controller-manager", "--kubeconfig=kubeconfig", "--leader-elect=false", "--secure-port=0", f"--root-ca-file={certificate}",
           "--controllers=statefulset,job,serviceaccount,endpointslice,disruption,root-ca-cert-publisher")
     return home

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-WAIT_SECONDS_MAX = 180
+WAIT_SECONDS_MAX = 300
 Result = subprocess.CompletedProcess[str]
 
 
