@@ -1,10 +1,10 @@
 package dev.vedette.launcher.shards;
 
-import dev.vedette.launcher.backup.ToolException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -26,8 +26,25 @@ import picocli.CommandLine.Command;
         description = "Creates, reshards, backs up and fills a cluster of servers with 'cluster-enabled yes'.")
 public final class ClusterCommand {
 
+    /** False if the command runs inside a program that has a log of its own. */
+    final boolean ownsProcess;
+
     /** Instantiated by picocli. */
-    public ClusterCommand() {}
+    public ClusterCommand() {
+        this(true);
+    }
+
+    private ClusterCommand(boolean ownsProcess) {
+        this.ownsProcess = ownsProcess;
+    }
+
+    /** Runs {@code vedette cluster} in this process and returns its exit status. Errors go to {@code out} too. */
+    public static int execute(List<String> arguments, PrintWriter out) {
+        return new CommandLine(new ClusterCommand(false))
+                .setOut(out)
+                .setErr(out)
+                .execute(arguments.toArray(String[]::new));
+    }
 
     /**
      * Runs {@code vedette cluster create} in this process without output, and returns when the cluster serves all slots.
@@ -35,11 +52,9 @@ public final class ClusterCommand {
      * @param arguments the arguments after {@code create}
      */
     public static void create(List<String> arguments) throws IOException {
-        CreateCommand command = CommandLine.populateCommand(new CreateCommand(), arguments.toArray(String[]::new));
-        try (Nodes nodes = new Nodes(command.access)) {
-            command.run(nodes, new PrintWriter(Writer.nullWriter()));
-        } catch (ToolException failure) {
-            throw new IOException(failure.getMessage(), failure);
+        StringWriter output = new StringWriter();
+        if (execute(Stream.concat(Stream.of("create"), arguments.stream()).toList(), new PrintWriter(output)) != 0) {
+            throw new IOException(output.toString().strip());
         }
     }
 }

@@ -5,9 +5,11 @@ import dev.vedette.launcher.backup.Connector;
 import dev.vedette.launcher.backup.Tool;
 import dev.vedette.launcher.backup.ToolException;
 import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** The connection options and exit statuses that the cluster commands share. */
 @Command(
@@ -28,6 +30,9 @@ abstract class ClusterTool extends Tool {
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     boolean help;
 
+    @ParentCommand
+    private @Nullable ClusterCommand parent;
+
     /** Receives the libraries' warnings. */
     System.Logger log = System.getLogger("vedette");
 
@@ -36,7 +41,9 @@ abstract class ClusterTool extends Tool {
 
     @Override
     protected final int run(PrintWriter out) throws ToolException {
-        log = Connector.logOnlyWarnings();
+        if (parent == null || parent.ownsProcess) {
+            log = Connector.logOnlyWarnings();
+        }
         try (Nodes nodes = new Nodes(access)) {
             return run(nodes, out);
         }

@@ -102,6 +102,19 @@ final class Nodes implements AutoCloseable {
         return InfoFields.parse(text(node, "INFO"));
     }
 
+    /** Counts the keys of these slots, including those that a migration hides. */
+    long keysIn(Address node, SlotSet slots) throws ToolException {
+        Buffer commands = Buffer.buffer();
+        slots.bits().stream()
+                .forEach(slot -> commands.appendBuffer(
+                        RespEncoder.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot))));
+        long keys = 0;
+        for (Reply reply : pipeline(node, commands, slots.size())) {
+            keys += checked(node, "CLUSTER COUNTKEYSINSLOT", reply) instanceof Reply.Int(long count) ? count : 0;
+        }
+        return keys;
+    }
+
     boolean isInClusterMode(Address node) throws ToolException {
         return info(node).number("cluster_enabled", 0) == 1;
     }

@@ -3,6 +3,7 @@ package dev.vedette.launcher.shards;
 import dev.vedette.launcher.backup.ToolException;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -51,7 +52,14 @@ final class RemoveShardCommand extends ClusterTool {
         }
         resharding.perform(moves);
         Layout after = nodes.layout(staying.address());
-        for (Member leaving : nodesOf(after, after.masterOf(master.id()))) {
+        Member emptied = after.masterOf(master.id());
+        if (!emptied.isFailed()) {
+            // A node stops deleting the moved keys when it is forgotten, and cannot be reset while it has any.
+            nodes.await(() -> nodes.keysIn(emptied.address(), SlotSet.of(0, SlotSet.SLOTS - 1)) == 0
+                    ? null
+                    : emptied + " still has keys");
+        }
+        for (Member leaving : nodesOf(after, emptied)) {
             remove(nodes, staying.address(), leaving, out);
         }
         out.println("Removed the shard of " + master + ".");
@@ -79,7 +87,8 @@ final class RemoveShardCommand extends ClusterTool {
 
     private static boolean isVoter(Nodes nodes, Address asked, Member node) throws ToolException {
         return nodes.send(asked, "CONTROL", "MAP") instanceof Reply.Bulk map
-                && MapJson.read(String.valueOf(map.text()), ClusterMap.class).voters().stream()
-                        .anyMatch(voter -> voter.contains(node.id()));
+                && MapJson.read(String.valueOf(map.text()), ClusterMap.class)
+                        .voters()
+                        .contains(node.address().host() + ":" + node.clusterPort());
     }
 }

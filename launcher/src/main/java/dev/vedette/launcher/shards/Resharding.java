@@ -5,8 +5,6 @@ import dev.vedette.launcher.backup.AccessOptions;
 import dev.vedette.launcher.backup.ToolException;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
-import io.vertx.core.buffer.Buffer;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -82,26 +80,14 @@ final class Resharding {
                     source,
                     outsider == null ? layout.masterOf(move.targetId()) : outsider,
                     move.slots().size(),
-                    keysIn(source, move.slots()),
+                    nodes.keysIn(source, move.slots()),
                     Table.slots(move.slots()));
         }
         table.print(out);
         return moves;
     }
 
-    private long keysIn(Address node, SlotSet slots) throws ToolException {
-        Buffer commands = Buffer.buffer();
-        slots.bits().stream()
-                .forEach(slot -> commands.appendBuffer(
-                        RespEncoder.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot))));
-        long keys = 0;
-        for (Reply reply : nodes.pipeline(node, commands, slots.size())) {
-            keys += Nodes.checked(node, "CLUSTER COUNTKEYSINSLOT", reply) instanceof Reply.Int(long count) ? count : 0;
-        }
-        return keys;
-    }
-
-    /** Returns true, after saying so, if nothing may be changed. */
+    /** Returns true for a dry run, and prints a line about it. */
     boolean stopsAfterPlan() {
         if (options.dryRun) {
             out.println("Dry run: nothing was changed.");
