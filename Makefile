@@ -3,6 +3,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
+.PHONY: bench-migration test-resharding
 .PHONY: bench-cluster-failover test-control-plane bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
@@ -68,6 +69,10 @@ test: tools ## Install missing test tools, then run all checks and tests. IO_THR
 test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
 	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' \
 		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SEED),-Dvedette.peers.seed=$(SEED))
+
+test-resharding: ## Slot migrations with killed nodes, a 500 MB key, TLS and a write quorum; Hazelcast discovery; 3 min.
+	$(MAVEN_ENV) mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ReshardingFaults \
+		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
 	@$(MAKE) test-one T=ThreeHostsIT ARGS=-Dvedette.hosts=yes
@@ -140,6 +145,9 @@ bench-failover: ## Five failover scenarios; 30 min. ARGS="--only kill --rounds 1
 
 bench-partition: ## Lost writes and recovery time in network partitions. Needs root; 20 min. ARGS="--cases master".
 	bench/partition.py $(ARGS)
+
+bench-migration: ## Move half of 2 million keys under load, beside Valkey's atomic migration and redis-cli's reshard; 15 min.
+	scripts/with-peers.sh sh -c 'PEER="$$VALKEY9" bench/migration.py $(ARGS)'
 
 bench-cluster: ## Throughput and memory of one node in cluster mode beside standalone mode, and the same for Valkey; 10 min.
 	scripts/with-peers.sh sh -c 'PEER="$$VALKEY9" bench/cluster.py $(ARGS)'
