@@ -299,6 +299,7 @@ public final class StoreVerticle extends VerticleBase {
     public void halt() {
         if (server != null && clients != null) {
             clients.hangUp();
+            server.control.halt();
             server.appendOnly.abandon();
             server.saving.cancel();
             server.snapshots.cancelAll();

@@ -1,7 +1,6 @@
 package dev.vedette.store.control;
 
 import dev.vedette.bus.local.CopyIdentity;
-import dev.vedette.bus.local.ToStore;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Dispatcher;
@@ -9,7 +8,6 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
-import dev.vedette.store.instance.Timers;
 import dev.vedette.store.role.Failover;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.ReplicationReports;
@@ -21,21 +19,17 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.Leader;
 import dev.vedette.topology.MapChange;
-import dev.vedette.topology.MapRules;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
-import dev.vedette.topology.WriteQuorum;
 import dev.vedette.topology.quorum.QuorumEvent;
 import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,35 +43,25 @@ public final class ControlAgent {
 
     private static final long TICK_MILLIS = 50;
 
-    /** The rewrite blocks the event loop, so it waits until the replicas and clients have reconnected. */
-    private static final long REWRITE_DELAY_MILLIS = 500;
-
     private final Instance instance;
     private final ServerConfig config;
     private final Dataset dataset;
     private final ClientState clients;
     private final Dispatcher dispatcher;
-    private final Roles roles;
     private final StateFile file;
     private final OwnEndpoint endpoint;
     private final QuorumDriver driver;
-    private final Submissions submissions = new Submissions();
+    private final Promises promises;
+    private final Proposer proposer;
+    private final Reporter reporter;
+    private final QuorumDirective directive;
     private final List<Consumer<ClusterMap>> mapListeners = new ArrayList<>();
-    private final Set<Runnable> reportListeners = new LinkedHashSet<>();
-    private Runnable rewriteConfig = () -> {};
-    private Timers.@Nullable Timer rewriteTimer;
-    private @Nullable WriteQuorum rewrittenQuorum;
-    private @Nullable Founding founding;
-    private boolean foundingStored;
 
     /** A first map that is being stored. The node obeys it only once a restart would remember it. */
     private @Nullable ClusterMap firstMap;
 
-    private @Nullable NodeReport lastReport;
-    private long sequence;
     private long registeredVersion;
     private boolean ticking;
-    private boolean applyingLocally;
 
     /**
      * Reads the state file, if there is one.
@@ -98,25 +82,26 @@ public final class ControlAgent {
         this.dataset = dataset;
         this.clients = clients;
         this.dispatcher = dispatcher;
-        this.roles = roles;
         StateFile.Contents stored = StateFile.read(config);
         String nodeId = stored == null ? ReplicationState.newReplid() : stored.nodeId();
         ClusterMap map = stored == null ? null : stored.map();
         Node listed = map == null ? null : map.nodes().get(nodeId);
-        founding = stored == null ? null : stored.founding();
-        foundingStored = founding != null;
         file = new StateFile(config, environment, this::contents);
         endpoint =
                 new OwnEndpoint(config, listed == null ? "" : listed.endpoint().host());
         QuorumState initial =
                 QuorumState.start(new Leader(nodeId, ReplicationState.newReplid(), ""), endpoint.current(), map);
         driver = new QuorumDriver(instance, dataset, clients, dispatcher, roles, outbox, initial, new Changes());
+        promises = new Promises(instance, dataset, driver, file);
+        proposer = new Proposer(dataset, dispatcher, driver, file, promises);
+        reporter = new Reporter(instance, dataset, driver, promises, proposer);
+        directive = new QuorumDirective(instance, dataset, roles, driver, proposer);
         if (stored != null) {
+            promises.reset(stored.founding());
             driver.step(new QuorumEvent.Fenced(stored.fence()));
         }
         if (map != null && !map.released()) {
-            rewrittenQuorum = driver.wantedQuorum();
-            config.assign("write-quorum", map.writeQuorum().toString());
+            directive.restore(map);
         }
     }
 
@@ -126,14 +111,21 @@ public final class ControlAgent {
      * @param rewrite persists the configuration, as Sentinel has a server do after changing its role
      */
     public void connect(ReplicationReports reports, ReplicationOutbox outbox, Failover failover, Runnable rewrite) {
-        rewriteConfig = rewrite;
+        directive.rewriteWith(rewrite);
         reports.listen(driver);
         outbox.onRejected(driver::streamRejected);
         onMap(map -> failover.mapChanged());
         failover.delegate(new MapFailover(this, driver, dataset));
         dataset.appendOnly.progress.onProgress(driver::advance);
         dataset.control.info = () -> driver.info().fields(clients.commits.isEnabled() ? dataset.gate.heldClients() : 0);
-        config.onChange(changed -> directiveChanged(), "write-quorum");
+        config.onChange(
+                changed -> {
+                    String refusal = directive.changed();
+                    keepTicking();
+                    reporter.changed();
+                    return refusal;
+                },
+                "write-quorum");
         config.onChange(
                 changed -> {
                     updateEndpoint();
@@ -159,7 +151,11 @@ public final class ControlAgent {
     private StateFile.Contents contents() {
         QuorumState state = state();
         return new StateFile.Contents(
-                StateFile.FORMAT, nodeId(), firstMap != null ? firstMap : state.map(), founding, state.fence());
+                StateFile.FORMAT,
+                nodeId(),
+                firstMap != null ? firstMap : state.map(),
+                promises.accepted(),
+                state.fence());
     }
 
     // ------------------------------------------------------------------ the map
@@ -244,9 +240,8 @@ public final class ControlAgent {
     /** Replaces the map without any check, when a lone node joins a cluster or is reset. */
     public void adopt(ClusterMap map) {
         dispatcher.scripts().afterwards(() -> {
-            submissions.fail("The node has joined another cluster");
-            founding = null;
-            foundingStored = false;
+            proposer.fail("The node has joined another cluster");
+            promises.reset(null);
             registeredVersion = 0;
             driver.step(new QuorumEvent.MapAdopted(map));
         });
@@ -278,38 +273,29 @@ public final class ControlAgent {
 
     /** Returns whether this is a cluster-mode node without voters. */
     public boolean isLone() {
-        ClusterMap map = map();
-        return map != null
-                && map.sharded()
-                && founding == null
-                && map.generation() == 0
-                && map.voters().isEmpty()
-                && map.nodes().size() == 1;
+        return promises.isLone();
     }
 
     private final class Changes implements QuorumDriver.Listener {
         @Override
         public void mapAccepted(ClusterMap map) {
-            if (founding != null && (map.released() || !founding.clusterId().equals(map.clusterId()))) {
-                founding = null;
-                foundingStored = false;
-            }
+            promises.mapAccepted(map);
             file.save();
             List.copyOf(mapListeners).forEach(listener -> listener.accept(map));
-            submissions.settle(state(), isLone() ? task -> file.save(error -> task.run()) : Runnable::run);
-            followDirective(map);
+            proposer.mapAccepted();
+            directive.follow(map);
             checkNodeId(map);
-            applyLocally();
+            proposer.applyLocally();
         }
 
         @Override
         public void roleTaken() {
-            rewriteConfigSoon();
+            directive.rewriteConfigSoon();
         }
 
         @Override
         public void reportChanged() {
-            ControlAgent.this.reportChanged();
+            reporter.changed();
         }
     }
 
@@ -338,59 +324,12 @@ public final class ControlAgent {
     /**
      * Proposes a change until a map shows its outcome. It is applied at most once.
      *
-     * @param done receives null, or the reason for the refusal. It never runs before this method has returned, unless
-     *     the node has no map, and it does not run while the voters have no majority
+     * @param done receives null, or the reason for the refusal. It may run before this method has returned,
+     *     and does not run while the voters have no majority
      */
     public void submit(MapChange change, Consumer<@Nullable String> done) {
-        if (map() == null) {
-            done.accept("This node has no map");
-            return;
-        }
-        submissions.add(change, done);
-        dispatcher.scripts().afterwards(this::applyLocally);
-        reportChanged();
-    }
-
-    private List<MapChange> proposals() {
-        List<MapChange> proposals = new ArrayList<>(state().proposals());
-        MapChange submitted = submissions.proposal(state());
-        if (submitted != null) {
-            proposals.add(submitted);
-        }
-        return proposals;
-    }
-
-    /** Does the voters' work on a lone node: applies its proposals, and promotes it after a restart. */
-    private void applyLocally() {
-        if (applyingLocally || !driver.isStarted()) {
-            return;
-        }
-        applyingLocally = true;
-        try {
-            for (ClusterMap next = nextLocalMap(); next != null; next = nextLocalMap()) {
-                driver.step(new QuorumEvent.MapReceived(next));
-            }
-        } finally {
-            applyingLocally = false;
-        }
-    }
-
-    private @Nullable ClusterMap nextLocalMap() {
-        ClusterMap map = map();
-        Shard shard = state().shard();
-        if (map == null || shard == null || !isLone()) {
-            return null;
-        }
-        List<MapChange> changes = proposals();
-        if (state().registered() && state().role() instanceof Role.Waiting) {
-            changes.addFirst(new MapChange.Promote(
-                    shard.id(), shard.version(), state().self(), dataset.changes.offset(), List.of(), true));
-        }
-        return changes.stream()
-                .map(change -> MapRules.apply(map, change).map())
-                .filter(next -> state().accepts(next))
-                .findFirst()
-                .orElse(null);
+        proposer.submit(change, done);
+        reporter.changed();
     }
 
     // ------------------------------------------------------------------ founding and fencing
@@ -401,62 +340,18 @@ public final class ControlAgent {
      */
     public void found(Founding proposed, Consumer<@Nullable String> done) {
         keepTicking();
-        if (founding == null) {
-            String refusal = foundingRefusal(proposed.map());
-            if (refusal != null) {
-                done.accept(refusal);
-                return;
-            }
-            founding = proposed;
-        }
-        file.save(error -> {
-            foundingStored |= error == null && founding != null;
-            done.accept(error);
-            reportChanged();
-        });
-    }
-
-    private @Nullable String foundingRefusal(ClusterMap first) {
-        ClusterMap map = firstMap != null ? firstMap : map();
-        ClusterMap last = state().map();
-        if (map != null && !isLone()) {
-            return "This node already belongs to cluster " + map.clusterId();
-        }
-        if (map == null && last != null && last.clusterId().equals(first.clusterId())) {
-            return "This group has left quorum mode";
-        }
-        if (first.sharded() != config.getBool("cluster-enabled")) {
-            return "The map does not match this server's cluster-enabled";
-        }
-        if (!driver.isStarted() || dataset.replication.isReplica()) {
-            return "Only a master that has loaded its data can found a group";
-        }
-        if (!first.sharded() && !driver.wantedQuorum().enabled()) {
-            return "write-quorum is off on this server";
-        }
-        Shard shard = first.shardOf(nodeId());
-        return shard != null && shard.leader().equals(state().self())
-                ? null
-                : "The map does not name this server's current start and copy as the master";
+        promises.found(proposed, firstMap != null ? firstMap : map(), done.andThen(error -> reporter.changed()));
     }
 
     /** Returns the founding that this node has durably accepted, or null. */
     public @Nullable Founding founding() {
-        return foundingStored ? founding : null;
+        return promises.founding();
     }
 
     /** Durably promises to ignore maps of earlier generations. {@code done} receives null, or the reason for refusing. */
     public void fence(long generation, Consumer<@Nullable String> done) {
-        ClusterMap map = map();
-        if (map == null) {
-            done.accept(null);
-        } else if (generation <= Math.max(map.generation(), state().fence())) {
-            done.accept("This node has already seen generation " + Math.max(map.generation(), state().fence()));
-        } else {
-            driver.step(new QuorumEvent.Fenced(generation));
-            reportChanged();
-            file.save(done);
-        }
+        promises.fence(generation, done);
+        reporter.changed();
     }
 
     // ------------------------------------------------------------------ reports
@@ -478,134 +373,23 @@ public final class ControlAgent {
     private void updateEndpoint() {
         if (!endpoint.current().equals(state().endpoint())) {
             driver.step(new QuorumEvent.EndpointChanged(endpoint.current()));
-            dispatcher.scripts().afterwards(this::applyLocally);
-            reportChanged();
+            dispatcher.scripts().afterwards(proposer::applyLocally);
+            reporter.changed();
         }
     }
 
     /** Returns the node's current report for the voters. */
     public NodeReport report() {
-        long blockedMillis = driver.blockedMillis();
-        NodeReport comparable = report(0, 0, Math.min(1, blockedMillis));
-        if (!comparable.equals(lastReport)) {
-            lastReport = comparable;
-            sequence++;
-        }
-        ReplicationState replication = dataset.replication;
-        boolean damaged = replication.isEmptied() || replication.rejectedCommand != null;
-        return report(sequence, damaged ? 0 : dataset.changes.offset(), blockedMillis);
-    }
-
-    private NodeReport report(long number, long offset, long blockedMillis) {
-        QuorumState state = state();
-        ClusterMap map = state.map(); // a released map too, for voters that missed the end of their group
-        return new NodeReport(
-                number,
-                nodeId(),
-                state.self().startId(),
-                state.self().copyId(),
-                state.endpoint(),
-                driver.wantedQuorum(),
-                map() == null
-                        && driver.isStarted()
-                        && !dataset.replication.isReplica()
-                        && dataset.control.refusal == null,
-                map == null ? "" : map.clusterId(),
-                map == null ? 0 : map.version(),
-                map == null ? 0 : state.fence(),
-                driver.isStarted() && state.role() instanceof Role.Leading(long epoch) ? epoch : 0,
-                offset,
-                priority(),
-                !driver.isStarted() || dataset.persistence.isLoading(),
-                blockedMillis,
-                founding(),
-                proposals(),
-                isStale());
-    }
-
-    private int priority() {
-        boolean excluded = dataset.replication.rejectedCommand != null
-                || (config.getBool("cluster-enabled") && config.getBool("cluster-replica-no-failover"));
-        return excluded ? 0 : config.getInt("replica-priority");
-    }
-
-    /** Applies Redis's limit on the age of a replica's data. The time to detect the failure does not count. */
-    private boolean isStale() {
-        ReplicationState replication = dataset.replication;
-        int factor = config.getInt("cluster-replica-validity-factor");
-        if (!config.getBool("cluster-enabled")
-                || !replication.isReplica()
-                || replication.link == ToStore.LinkState.CONNECTED) {
-            return false;
-        }
-        if (factor == 0) {
-            // Without a limit on its age, the data must still be known to contain the shard's imported slots.
-            Shard shard = state().shard();
-            return replication.linkDownSinceMillis == 0 && shard != null && shard.minOffset() > 0;
-        }
-        double limitMillis = (factor + 1.0) * config.getLong("cluster-node-timeout")
-                + 1000.0 * config.getInt("repl-ping-replica-period");
-        return replication.linkDownSinceMillis == 0
-                || instance.clock.nowMillis() - replication.linkDownSinceMillis > limitMillis;
+        return reporter.report();
     }
 
     /** Runs the listener whenever the report may have changed, until {@link #unwatchReport}. */
     public void watchReport(Runnable listener) {
-        reportListeners.add(listener);
+        reporter.watch(listener);
     }
 
     public void unwatchReport(Runnable listener) {
-        reportListeners.remove(listener);
-    }
-
-    private void reportChanged() {
-        if (!reportListeners.isEmpty()) {
-            List.copyOf(reportListeners).forEach(Runnable::run);
-        }
-    }
-
-    // ------------------------------------------------------------------ the directive
-
-    private @Nullable String directiveChanged() {
-        ClusterMap map = map();
-        WriteQuorum wanted = driver.wantedQuorum();
-        if (map == null) {
-            driver.directiveChanged();
-            roles.notifySentinels();
-            keepTicking();
-            reportChanged();
-        } else if (!wanted.equals(map.writeQuorum()) || submissions.contains(MapChange.SetWriteQuorum.class)) {
-            if (dataset.replication.isReplica() && !map.sharded()) {
-                return "the write quorum applies to the whole replication group; change it on the master";
-            }
-            submit(new MapChange.SetWriteQuorum(wanted), error -> {
-                ClusterMap now = state().map();
-                if (error != null && now != null && !now.writeQuorum().equals(wanted)) {
-                    instance.log.log(Level.WARNING, "write-quorum " + wanted + " was not applied: " + error);
-                }
-            });
-        }
-        return null;
-    }
-
-    /** Makes CONFIG GET and the configuration file show the map's write quorum. */
-    private void followDirective(ClusterMap map) {
-        if (!submissions.contains(MapChange.SetWriteQuorum.class)) {
-            config.assign("write-quorum", map.writeQuorum().toString());
-        }
-        if (!map.writeQuorum().equals(rewrittenQuorum)) {
-            rewrittenQuorum = map.writeQuorum();
-            rewriteConfigSoon();
-        }
-    }
-
-    private void rewriteConfigSoon() {
-        if (rewriteTimer == null && config.file() != null && !config.getBool("cluster-enabled")) {
-            rewriteTimer = instance.clock.after(REWRITE_DELAY_MILLIS, () -> {
-                rewriteTimer = null;
-                rewriteConfig.run();
-            });
-        }
+        reporter.unwatch(listener);
     }
 
     // ------------------------------------------------------------------ the server's life cycle
@@ -620,11 +404,11 @@ public final class ControlAgent {
         if (config.getBool("cluster-enabled") && map() == null) {
             becomeLone(false);
         }
-        applyLocally();
+        proposer.applyLocally();
         if (map() != null || driver.wantedQuorum().enabled()) {
             keepTicking();
         }
-        reportChanged();
+        reporter.changed();
     }
 
     private void keepTicking() {
@@ -640,8 +424,8 @@ public final class ControlAgent {
         driver.tick();
         updateEndpoint();
         file.retry();
-        reportChanged();
-        if (map() != null || driver.wantedQuorum().enabled() || !reportListeners.isEmpty()) {
+        reporter.changed();
+        if (map() != null || driver.wantedQuorum().enabled() || reporter.isWatched()) {
             keepTicking();
         }
     }
@@ -666,6 +450,11 @@ public final class ControlAgent {
     /** Call once per full sync, before it removes or replaces any data. */
     public void fullSyncBegins() {
         driver.fullSyncBegins();
+    }
+
+    /** Call before an embedded server is stopped as if it had crashed. */
+    public void halt() {
+        driver.copies.halt();
     }
 
     /** Call when a clean shutdown has saved the data. Blocks. */

@@ -180,6 +180,11 @@ final class CopyKeeper {
         onReplaced.accept(newId);
     }
 
+    /** Leaves the file as it is, as the end of the process would. */
+    void halt() {
+        shutDown = true;
+    }
+
     /** Records the position at a clean shutdown. The next start compares it with the data that it loads. */
     void shutDown() {
         shutDown = true;
