@@ -1,0 +1,139 @@
+package dev.vedette.system.resharding;
+
+import static dev.vedette.system.resharding.ManagedCluster.address;
+import static dev.vedette.system.resharding.ManagedCluster.assertFilled;
+import static dev.vedette.system.resharding.ManagedCluster.fill;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.RunningProgram;
+import dev.vedette.testkit.TestClient;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.StreamEntryID;
+
+/** The everyday uses of {@code vedette cluster}. {@code ReshardingFaults} has the slow cases. */
+class ClusterToolIT {
+
+    private static final int KEYS = 5000;
+    private static final String LIBRARY = "#!lua name=lib\nredis.register_function('one', function() return 1 end)";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void growsShrinksAndRestoresAClusterWhileAClientWrites() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, "secret")) {
+            List<Node> nodes = cluster.start(4);
+            Node seed = nodes.getFirst();
+            cluster.expect(0, "Created a cluster of 2 shards", "create", "--replicas", 0, nodes.subList(0, 2));
+            Path backup = directory.resolve("backup");
+            try (RedisClusterClient client = cluster.client(seed)) {
+                fill(client, KEYS, 0);
+                client.hset("hash", "f", "v");
+                client.pexpireAt("hash", 4_000_000_000_000L);
+                client.functionLoad(LIBRARY);
+                Counters counters = new Counters(client::incr);
+
+                cluster.expect(0, "nothing was changed", "add-shard", "--dry-run", seed, nodes.subList(2, 4));
+                assertEquals(
+                        1,
+                        cluster.text(nodes.get(2), "CLUSTER", "NODES").lines().count());
+                cluster.expect(0, "100%  5461/5461 slots", "add-shard", seed, nodes.subList(2, 4));
+                assertEquals("1", cluster.text(nodes.get(2), "FCALL", "one", "0"));
+                cluster.expect(0, "3 shards, 4 nodes, no problems", "status", nodes.get(3));
+                cluster.expect(0, "Backed up 3 shards", "backup", seed, backup);
+                cluster.expect(0, "Removed the shard", "remove-shard", seed, nodes.get(1));
+                counters.stop();
+            }
+            List<Node> masters = List.of(seed, nodes.get(2));
+            assertEquals(KEYS + 1 + Counters.COUNT, cluster.keys(masters));
+            assertEquals(
+                    1, cluster.text(nodes.get(1), "CLUSTER", "NODES").lines().count());
+            Eventually.equal(
+                    "the replica's digest",
+                    cluster.text(nodes.get(2), "DEBUG", "DIGEST"),
+                    () -> cluster.text(nodes.get(3), "DEBUG", "DIGEST"));
+
+            cluster.expect(4, "has keys", "restore", seed, backup);
+            for (Node master : masters) {
+                cluster.call(master, "FLUSHALL");
+                cluster.call(master, "FUNCTION", "FLUSH");
+            }
+            cluster.expect(0, "Restored " + (KEYS + 1 + Counters.COUNT) + " keys to 2 shards", "restore", seed, backup);
+            try (RedisClusterClient client = cluster.client(seed)) {
+                assertFilled(client, KEYS);
+                assertEquals(4_000_000_000_000L, client.pexpireTime("hash"));
+            }
+            assertEquals("1", cluster.text(seed, "FCALL", "one", "0"));
+        }
+    }
+
+    @Test
+    void importsARedisClusterAndASingleServerWhileTheyAreWritten() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> redis = cluster.startProcesses(Maker.REDIS, 2);
+            cluster.expect(0, "Created", "create", "--replicas", 0, redis);
+            List<Node> nodes = cluster.start(2);
+            cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
+
+            try (RedisClusterClient source = cluster.client(redis.getFirst())) {
+                fill(source, KEYS, 0);
+                Counters counters = new Counters(source::incr);
+                follow(cluster, redis.getFirst(), nodes, counters, () -> source.rpush("{a}list", "x"));
+            }
+            assertEquals(cluster.keys(redis), cluster.keys(nodes));
+            for (Node node : nodes) {
+                cluster.call(node, "FLUSHALL");
+            }
+
+            Node single = cluster.servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+            try (RedisClient source = RedisClient.create("127.0.0.1", single.port())) {
+                IntStream.range(0, KEYS).forEach(i -> source.set("key:" + i, Integer.toString(i)));
+                source.zadd("{a}zset", 1, "x");
+                source.xadd("stream", StreamEntryID.NEW_ENTRY, Map.of("f", "v"));
+                follow(cluster, single, nodes, new Counters(source::incr), () -> {
+                    source.mset("a", "1", "b", "2", "c", "3");
+                    source.del("a", "b");
+                    source.xgroupCreate("stream", "group", new StreamEntryID(), false);
+                    source.zunionstore("{a}copy", "{a}zset");
+                    source.eval("redis.call('rpush', KEYS[1], 'x') redis.call('set', 'd', 4)", 1, "{a}list");
+                });
+            }
+            assertEquals(cluster.keys(List.of(single)), cluster.keys(nodes));
+        }
+    }
+
+    private void follow(ManagedCluster cluster, Node source, List<Node> target, Counters counters, Runnable lateWrites)
+            throws Exception {
+        long increments;
+        try (RunningProgram tool = cluster.tool("import", "--follow", "--from", address(source), target.getFirst())
+                .in(directory)
+                .start()) {
+            tool.awaitOutput("In sync");
+            lateWrites.run();
+            increments = counters.stop();
+            tool.signal("TERM");
+            assertEquals(0, tool.awaitExit(), tool.err());
+        }
+        try (RedisClusterClient client = cluster.client(target.getFirst())) {
+            assertFilled(client, KEYS);
+            assertEquals(List.of("x"), client.lrange("{a}list", 0, -1));
+            assertEquals(
+                    increments,
+                    IntStream.range(0, Counters.COUNT)
+                            .mapToLong(i -> Long.parseLong(client.get("counter:" + i)))
+                            .sum());
+        }
+        assertEquals(
+                List.of("import-mode", "no"), TestClient.list(target.getLast().port(), "CONFIG", "GET", "import-mode"));
+    }
+}

@@ -1,0 +1,241 @@
+package dev.vedette.system.resharding;
+
+import static dev.vedette.system.resharding.ManagedCluster.address;
+import static dev.vedette.system.resharding.ManagedCluster.assertFilled;
+import static dev.vedette.system.resharding.ManagedCluster.fill;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.RunningProgram;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.RedisClusterClient;
+
+/** Crashes, large keys and unusual deployments. Too slow for {@code make test}; {@code make test-resharding} runs it. */
+class ReshardingFaults {
+
+    private static final int KEYS = 20_000;
+
+    @TempDir
+    Path directory;
+
+    /** The source's encoder pauses after each key, which keeps the migration in its copy phase. */
+    @ParameterizedTest(name = "the {0} is killed")
+    @ValueSource(strings = {"source", "target"})
+    void aCrashLeavesNoHalfMovedSlotAndTheToolContinues(String victim) throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> nodes = cluster.startProcesses(Maker.VEDETTE, 4, "appendonly yes", "cluster-node-timeout 3000");
+            cluster.expect(0, "Created", "create", nodes);
+            Node source = nodes.get(0);
+            Node target = nodes.get(1);
+            try (RedisClusterClient client = cluster.client(source)) {
+                fill(client, KEYS, 200);
+            }
+            nodes.get(2).awaitSynced(source);
+            nodes.get(3).awaitSynced(target);
+            long visible = cluster.keys(List.of(target));
+            cluster.call(source, "CONFIG", "SET", "rdb-key-save-delay", "2000");
+
+            Node killed = victim.equals("source") ? source : target;
+            try (RunningProgram tool = cluster.tool(
+                            "rebalance", "--weight", address(source) + "=0", "--batch", 16384, source)
+                    .start()) {
+                Eventually.match(
+                        "the target's replica has hidden keys",
+                        () -> cluster.text(nodes.get(3), "CLUSTER", "COUNTKEYSINSLOT", "10"),
+                        count -> !count.equals("0"));
+                assertEquals(2 * visible, cluster.keys(List.of(target, nodes.get(3))));
+                killed.signal("KILL");
+                killed.awaitExit();
+                if (killed.equals(target)) {
+                    cluster.call(source, "CONFIG", "SET", "rdb-key-save-delay", "0");
+                }
+                assertEquals(0, tool.awaitExit(), tool.err());
+            }
+            killed.start();
+            killed.awaitServing();
+            for (Node node : nodes) {
+                boolean owner = node.equals(target) || node.equals(nodes.get(3));
+                Eventually.equal(node + " has all keys or none", owner ? KEYS : 0L, () -> cluster.keys(List.of(node)));
+                if (!owner) {
+                    Eventually.equal(
+                            node + " has no hidden keys", "0".repeat(40), () -> cluster.text(node, "DEBUG", "DIGEST"));
+                }
+            }
+            try (RedisClusterClient client = cluster.client(nodes.get(3))) {
+                assertFilled(client, KEYS);
+            }
+        }
+    }
+
+    @Test
+    void mastersThatRestartFromTheirAofDuringAMigrationKeepEverySlotWhole() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> nodes = cluster.startProcesses(Maker.VEDETTE, 3, "appendonly yes");
+            cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
+            try (RedisClusterClient client = cluster.client(nodes.getFirst())) {
+                fill(client, KEYS, 200);
+            }
+            Node source = nodes.get(0);
+            Node target = nodes.get(1);
+            String digest = cluster.text(target, "DEBUG", "DIGEST");
+            cluster.call(source, "CONFIG", "SET", "rdb-key-save-delay", "5000");
+            cluster.call(target, "CLUSTER", "MIGRATION", "IMPORT", "0", "5460");
+            Eventually.match(
+                    "keys have arrived", () -> cluster.text(target, "DEBUG", "DIGEST"), now -> !now.equals(digest));
+            restart(cluster, List.of(source, target), nodes);
+            Eventually.equal("the partial import is deleted", digest, () -> cluster.text(target, "DEBUG", "DIGEST"));
+
+            cluster.call(target, "CLUSTER", "MIGRATION", "IMPORT", "0", "5460");
+            Eventually.equal("the commit", 0L, () -> cluster.keys(List.of(source)));
+            restart(cluster, List.of(source, target), nodes);
+            Eventually.equal("the original is deleted", "0".repeat(40), () -> cluster.text(source, "DEBUG", "DIGEST"));
+            assertEquals(KEYS, cluster.keys(nodes));
+            try (RedisClusterClient client = cluster.client(target)) {
+                assertFilled(client, KEYS);
+            }
+        }
+    }
+
+    private static void restart(ManagedCluster cluster, List<Node> killed, List<Node> all) throws IOException {
+        for (Node node : killed) {
+            node.signal("KILL");
+        }
+        for (Node node : killed) {
+            node.awaitExit();
+            node.start();
+        }
+        for (Node node : all) {
+            Eventually.holds(
+                    node + " serves",
+                    () -> assertTrue(cluster.text(node, "CLUSTER", "INFO").contains("cluster_state:ok")));
+        }
+    }
+
+    @Test
+    void aKeyOf500MbMovesWithItsReplica() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> nodes = cluster.startProcesses(Maker.VEDETTE, 3);
+            cluster.expect(0, "Created", "create", "--replicas", 0, nodes.getFirst());
+            assertEquals("500000000", cluster.text(nodes.getFirst(), "SETRANGE", "large", "499999997", "end"));
+            cluster.call(nodes.getFirst(), "SETRANGE", "large", "123456789", "middle");
+            String digest = cluster.text(nodes.getFirst(), "DEBUG", "DIGEST");
+            cluster.expect(0, "Added", "add-shard", "--no-rebalance", nodes);
+            cluster.expect(
+                    0, "Moved 16384", "rebalance", "--weight", address(nodes.getFirst()) + "=0", nodes.getFirst());
+            assertEquals(digest, cluster.text(nodes.get(1), "DEBUG", "DIGEST"));
+            assertEquals(digest, cluster.text(nodes.get(2), "DEBUG", "DIGEST"));
+            assertEquals("1", nodes.get(1).info("stats", "sync_full"));
+        }
+    }
+
+    @Test
+    void worksWithAWriteQuorumTlsAndPasswords() throws Exception {
+        Certificates certificates = Certificates.in(directory).issue("node");
+        try (ManagedCluster cluster = new ManagedCluster(directory, "secret")) {
+            List<Node> nodes = new ArrayList<>();
+            List<String> secure = new ArrayList<>();
+            for (int i = 0; i < 4; i++) {
+                int port = Ports.reserve();
+                List<String> config = new ArrayList<>(certificates.directives("node"));
+                config.addAll(
+                        List.of("tls-port " + port, "tls-cluster yes", "tls-replication yes", "write-quorum majority"));
+                nodes.addAll(cluster.start(1, config.toArray(String[]::new)));
+                secure.add("127.0.0.1:" + port);
+            }
+            List<Object> tls = List.of(
+                    "--tls",
+                    "--cacert",
+                    certificates.authority(),
+                    "--cert",
+                    certificates.certificate("node"),
+                    "--key",
+                    certificates.key("node"));
+            cluster.expect(0, "Created", "create", tls, secure.subList(0, 2));
+            try (RedisClusterClient client = cluster.client(nodes.getFirst())) {
+                fill(client, KEYS, 0);
+                Counters counters = new Counters(client::incr);
+                cluster.expect(0, "Moved 8192 slots", "add-shard", tls, secure.getFirst(), secure.subList(2, 4));
+                counters.stop();
+                assertFilled(client, KEYS);
+            }
+            assertTrue(cluster.text(nodes.get(2), "INFO", "replication").contains("quorum_status:ok"));
+            assertEquals(cluster.keys(List.of(nodes.get(2))), cluster.keys(List.of(nodes.get(3))));
+        }
+    }
+
+    @Test
+    void createFindsTheServersThroughHazelcast() throws Exception {
+        Path file = Checkout.clusterConfig(directory, "resharding");
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> nodes = cluster.startProcesses(Maker.VEDETTE, 2);
+            for (Node node : nodes) {
+                node.signal("TERM");
+                node.awaitExit();
+                node.start("--cluster-config", file.toString());
+            }
+            nodes.forEach(Node::awaitServing);
+            cluster.expect(0, address(nodes.getLast()), "create", "--dry-run", "--expect", 2, nodes.getFirst());
+            String output = cluster.tool("create", "--expect", 2, "--cluster-config", file)
+                    .output();
+            assertTrue(output.contains("1 shard on 2 nodes"), output);
+        }
+    }
+
+    @Test
+    void refusesWhatWouldLoseData() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> nodes = cluster.start(2);
+            Node seed = nodes.getFirst();
+            Node single = cluster.servers.start(Maker.REDIS, "repl-diskless-sync-delay 0");
+            cluster.expect(4, "not in cluster mode", "create", seed, single);
+            cluster.expect(2, "the same node", "create", seed, seed);
+            cluster.expect(0, "Created", "create", nodes);
+            cluster.expect(4, "already belongs to a cluster", "create", nodes);
+            cluster.expect(4, "no other shard", "remove-shard", seed, seed);
+
+            cluster.call(seed, "SET", "k", "some value");
+            Path backup = directory.resolve("backup");
+            cluster.expect(0, "Backed up", "backup", seed, backup);
+            cluster.expect(4, "exists", "backup", seed, backup);
+            Path part = backup.resolve("shard-1.rdb");
+            Files.writeString(
+                    part,
+                    Files.readString(part, StandardCharsets.ISO_8859_1).replace("some", "SOME"),
+                    StandardCharsets.ISO_8859_1);
+            cluster.expect(1, "is damaged", "restore", "--merge", seed, backup);
+            assertEquals("some value", cluster.text(seed, "GET", "k"));
+
+            cluster.call(single, "SET", "a", "1");
+            try (RunningProgram tool = cluster.tool("import", "--follow", "--merge", "--from", single, seed)
+                    .in(directory)
+                    .start()) {
+                tool.awaitOutput("In sync");
+                cluster.call(single, "RENAME", "a", "b");
+                assertEquals(3, tool.awaitExit());
+                assertTrue(tool.err().contains("different slots"), tool.err());
+            }
+            cluster.call(single, "MOVE", "b", "1");
+            cluster.expect(4, "only database 0", "import", "--merge", "--from", single, seed);
+            try (TestClient replica = nodes.getLast().connect()) {
+                replica.call("CONFIG", "SET", "requirepass", "unknown");
+            }
+            cluster.expect(1, "unreachable", "status", seed);
+        }
+    }
+}
