@@ -69,7 +69,8 @@ final class ConsoleAccessFlags {
         Console terminal = System.console();
         if (terminal == null || !terminal.isTerminal()) {
             return Objects.requireNonNullElse(
-                    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine(), "");
+                            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine(), "")
+                    .replaceFirst("^\ufeff", "");
         }
         char[] password = terminal.readPassword("Password: ");
         if (password == null || !Arrays.equals(password, terminal.readPassword("Repeat password: "))) {

@@ -9,11 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The shared secret of the Hazelcast cluster's members. The file has one line, or two during a rotation. The first
- * secret encrypts, and either one can decrypt. Empty lines and lines that start with {@code #} are ignored.
+ * secret encrypts, and either one can decrypt. Empty lines and lines that start with {@code #} are ignored, and so is a UTF-8 byte-order mark.
  */
 public final class ClusterSecret {
 
@@ -21,6 +22,11 @@ public final class ClusterSecret {
     static final int LENGTH_MIN = 32;
 
     private static final int SECRETS_MAX = 2;
+
+    private static final String UTF_8_BOM = "\u00ef\u00bb\u00bf";
+
+    /** A run of alternating NUL bytes. A single NUL or a byte-order mark proves nothing, because a secret may be binary. */
+    private static final Pattern UTF_16 = Pattern.compile("(?s)(\\xff\\xfe|\\xfe\\xff)?((.\\x00){3}|(\\x00.){3})");
 
     private final List<String> secrets;
 
@@ -45,8 +51,12 @@ public final class ClusterSecret {
         } catch (AccessDeniedException e) {
             throw unusable(file, "permission denied", e);
         }
+        String content = new String(text, StandardCharsets.ISO_8859_1);
+        if (UTF_16.matcher(content).lookingAt()) {
+            throw unusable(file, "it looks like UTF-16; save the file as UTF-8", null);
+        }
         try {
-            return of(new String(text, StandardCharsets.ISO_8859_1)
+            return of(content.substring(content.startsWith(UTF_8_BOM) ? UTF_8_BOM.length() : 0)
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty() && !line.startsWith("#"))

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +39,27 @@ class ClusterSecretTest {
         assertEquals(2, secret.bytes().size());
         assertEquals(SECRET.length(), secret.bytes().getFirst().length);
         assertFalse(secret.toString().contains(SECRET));
+    }
+
+    @Test
+    void aByteOrderMarkAndCrlfAreNotPartOfTheSecret() throws IOException {
+        for (String text : List.of("\ufeff" + SECRET + "\r\n", "\ufeff# comment\r\n" + SECRET)) {
+            assertEquals(
+                    List.of(SECRET),
+                    read(text).bytes().stream()
+                            .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                            .toList());
+        }
+    }
+
+    @Test
+    void utf16IsRefusedByName() throws IOException {
+        for (String encoding : List.of("UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM")) {
+            Path file = Files.write(directory.resolve("secret"), SECRET.getBytes(Charset.forName(encoding)));
+            String message = String.valueOf(assertThrows(IOException.class, () -> ClusterSecret.read(file))
+                    .getMessage());
+            assertTrue(message.contains("UTF-16"), message);
+        }
     }
 
     @Test
