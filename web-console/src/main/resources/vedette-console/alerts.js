@@ -1,6 +1,6 @@
 // The console's alerts, and the browser notifications made of them. Nothing here draws.
 import {get} from './api.js';
-import {t, told} from './i18n.js';
+import {localized, t} from './i18n.js';
 import {live, onChange} from './live.js';
 
 const ASK_MILLIS = 2900;
@@ -10,6 +10,8 @@ const ANNOUNCED_MAX = 5;
 
 /** Oldest first. */
 export let alerts = [];
+/** False until the first reply; an empty list then means "not known yet". */
+export let alertsLoaded = false;
 
 export const canNotify = 'Notification' in window && isSecureContext;
 export const notifying = () => canNotify && Notification.permission === 'granted' && localStorage.getItem('notify') === 'on';
@@ -32,10 +34,9 @@ function notify(tag, title, body) {
 /** Paced by the live state rather than by a timer, which a hidden page would hold back. */
 export function watchAlerts() {
   let askedAt = 0;
-  let loaded = false;
   let connection = live.connection;
   onChange(async () => {
-    if (connection === 'live' && live.connection === 'lost') notify('lost', t('Not connected to the console'), '');
+    if (connection === 'live' && live.connection === 'lost') notify('lost', t('ui.not-connected-console'), '');
     connection = live.connection;
     if (connection !== 'live' || Date.now() - askedAt < ASK_MILLIS) return;
     askedAt = Date.now();
@@ -43,10 +44,11 @@ export function watchAlerts() {
     const answer = await get('api/alerts', {after: latest()}).catch(() => null);
     if (!answer) return;
     const fresh = answer.alerts.filter(alert => alert.id > latest());
-    if (fresh.length > 0) alerts = [...alerts, ...fresh].slice(-KEPT_MAX);
-    for (const {id, kind, title, detail} of loaded ? fresh.slice(-ANNOUNCED_MAX) : []) {
-      notify(id, kind === 'resolved' ? t('Resolved: {title}', {title: told(title)}) : told(title), told(detail));
+    if (fresh.length > 0 || !alertsLoaded) alerts = [...alerts, ...fresh].slice(-KEPT_MAX);
+    for (const alert of alertsLoaded ? fresh.slice(-ANNOUNCED_MAX) : []) {
+      const title = localized(alert, 'title');
+      notify(alert.id, alert.kind === 'resolved' ? t('ui.resolved-title', {title}) : title, localized(alert, 'detail'));
     }
-    loaded = true;
+    alertsLoaded = true;
   });
 }

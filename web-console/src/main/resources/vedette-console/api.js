@@ -1,5 +1,5 @@
 // Requests to the console. A failure is an Error with a message for the user and the HTTP status (0 without an answer).
-import {t, told} from './i18n.js';
+import {localized, t} from './i18n.js';
 
 async function request(url, options) {
   let response;
@@ -9,11 +9,11 @@ async function request(url, options) {
     body = await response.json();
   } catch (error) {
     if (error.name === 'AbortError') throw error;
-    throw Object.assign(new Error(t('The console does not answer.')), {status: response?.status ?? 0});
+    throw Object.assign(new Error(t('ui.console-unreachable')), {status: response?.status ?? 0});
   }
   if (response.ok) return body;
   if (response.status === 401) dispatchEvent(new Event('session-doubtful'));
-  throw Object.assign(new Error(told(body.error)), {status: response.status});
+  throw Object.assign(new Error(localized(body, 'error')), {status: response.status});
 }
 
 export const get = (path, query, signal) => request(query ? `${path}?${new URLSearchParams(query)}` : path, {signal});

@@ -1,11 +1,13 @@
 // The frame of the page: navigation, headline and the chosen view.
-import {watchAlerts} from './alerts.js';
+import {activityTab} from './activity.js';
+import {alerts, watchAlerts} from './alerts.js';
 import {Audit} from './audit.js';
 import {Charts} from './charts.js';
 import {Events} from './events.js';
-import {Headline, setTitle} from './headline.js';
+import {Headline, Health, setTitle} from './headline.js';
 import {History} from './history.js';
 import {language, switchLanguage, t} from './i18n.js';
+import {icon} from './icons.js';
 import {Info} from './info.js';
 import {onShortcut, showShortcuts} from './keyboard.js';
 import {live, onChange, start} from './live.js';
@@ -26,25 +28,26 @@ const REDRAW_MILLIS = 950;
 /** With more nodes than this they are redrawn half as often, to keep a tab cheap. */
 const FEW_NODES = 15;
 const THEMES = {
-  auto: {sign: '◐', name: t('Colours: as the system'), next: 'light'},
-  light: {sign: '☀', name: t('Colours: light'), next: 'dark'},
-  dark: {sign: '☾', name: t('Colours: dark'), next: 'auto'},
+  auto: {name: t('ui.theme-system'), next: 'light'},
+  light: {name: t('ui.theme-light'), next: 'dark'},
+  dark: {name: t('ui.theme-dark'), next: 'auto'},
 };
 
 const ofNode = (view, component) => ({state, path}) => h(component, {state, chosen: path[0] || '', onChoose: id => go(view, id)});
 
 /** Views with a name are in the navigation. One that is about the console itself stays when it is read-only. */
 const VIEWS = [
-  {id: 'overview', name: t('Overview'), component: Overview},
-  {id: 'charts', name: t('Charts'), component: Charts},
-  {id: 'history', name: t('History'), component: History},
-  {id: 'events', name: t('Events'), component: Events},
-  {id: 'info', name: 'INFO', component: ofNode('info', Info)},
-  ...PAGES.map(page => ({...page, name: page.name && t(page.name)})),
-  {id: 'shell', name: t('Shell'), role: 'operator', component: ofNode('shell', Shell)},
-  {id: 'audit', name: t('Audit'), role: 'administrator', ofConsole: true, component: Audit},
+  {id: 'overview', name: t('ui.overview'), component: Overview},
+  ...PAGES,
+  {id: 'charts', name: t('ui.charts'), component: Charts},
+  {id: 'activity', name: t('ui.activity'), component: activityTab('activity', History)},
+  {id: 'history', section: 'activity', component: activityTab('activity', History)},
+  {id: 'events', section: 'activity', component: activityTab('events', Events)},
+  {id: 'audit', section: 'activity', role: 'administrator', ofConsole: true, component: activityTab('audit', Audit)},
+  {id: 'info', section: 'node', component: ofNode('info', Info)},
+  {id: 'shell', name: t('ui.shell'), role: 'operator', component: ofNode('shell', Shell)},
   ...session.logins ? [
-    {id: 'users', name: t('Users'), role: 'administrator', ofConsole: true, component: Users},
+    {id: 'users', name: t('ui.users'), role: 'administrator', ofConsole: true, component: Users},
     {id: 'login', component: Login},
   ] : [],
 ];
@@ -62,33 +65,32 @@ function nextTheme() {
 }
 
 function Header() {
-  const connection = {live: t('Live'), connecting: t('Connecting…'), lost: t('Not connected')}[live.connection];
+  const section = VIEWS.find(({id}) => id === address.view)?.section ?? address.view;
   const tool = (id, label, onClick, sign) => h('button', {id, class: 'plain', title: label, 'aria-label': label, onClick}, sign);
   return h('header', null,
     h('span', {class: 'brand'}, h('img', {src: 'icon.svg', alt: '', width: 26, height: 26}), 'Vedette'),
-    h('nav', {'aria-label': t('Views')}, VIEWS.filter(view => view.name && allowed(view)).map(({id, name}) =>
-      h('a', {href: `#${id}`, 'aria-current': id === address.view ? 'page' : undefined, key: id}, name))),
+    h('nav', {'aria-label': t('ui.views')}, VIEWS.filter(view => view.name && allowed(view)).map(({id, name}) =>
+      h('a', {href: `#${id}`, 'aria-current': id === section ? 'page' : undefined, key: id}, icon(id), name))),
     h('div', {class: 'tools'},
-      session.role && h('span', {class: `connection ${live.connection}`, role: 'status', id: 'connection'},
-        h('span', {class: 'dot', 'aria-hidden': 'true'}), connection),
-      tool('language', language === 'zh' ? 'English' : '中文', switchLanguage, language === 'zh' ? 'EN' : '中文'),
-      tool('theme', THEMES[theme].name, nextTheme, THEMES[theme].sign),
-      tool('help', t('Keyboard shortcuts'), showShortcuts, '?'),
+      session.role && h(Health, {state: live.state}),
+      tool('language', language === 'zh' ? 'English' : '中文', switchLanguage, icon('language')),
+      tool('theme', THEMES[theme].name, nextTheme, icon(theme)),
+      tool('help', t('ui.keyboard-shortcuts'), showShortcuts, icon('keyboard')),
       h(Account)));
 }
 
-const deadEnd = text => h('section', {class: 'panel', id: 'dead-end'}, h('p', null, text, ' ', h('a', {href: '#overview'}, t('Overview'))));
+const deadEnd = text => h('section', {class: 'panel', id: 'dead-end'}, h('p', null, text, ' ', h('a', {href: '#overview'}, t('ui.overview'))));
 
 /** A view that fails must not freeze the headline above it. */
 function View() {
   const [failure] = useErrorBoundary(error => console.error(error));
   const view = VIEWS.find(({id}) => id === address.view);
   if (!session.role) return h(Login);
-  if (failure) return deadEnd(t('This view failed: {reason}', {reason: failure.message}));
-  if (!view) return deadEnd(t('There is no such page.'));
-  if (live.state.version < 0) return h('p', {class: 'loading'}, t('Waiting for the console…'));
+  if (failure) return deadEnd(t('ui.view-failed-reason', {reason: failure.message}));
+  if (!view) return deadEnd(t('ui.there-no-such-page'));
+  if (live.state.version < 0) return h('p', {class: 'loading'}, t('ui.connecting-console'));
   if (allowed(view)) return h(view.component, {state: live.state, path: address.path, query: address.query});
-  return deadEnd(hasRole(view.role) ? t('This console is read-only.') : t('This page needs the role {role}.', {role: USER_ROLE[view.role]}));
+  return deadEnd(hasRole(view.role) ? t('ui.console-read-only') : t('ui.page-needs-role-role', {role: USER_ROLE[view.role]}));
 }
 
 function skipToContent(event) {
@@ -98,10 +100,11 @@ function skipToContent(event) {
 
 function draw() {
   render(h('div', {class: live.connection === 'lost' ? 'page stale' : 'page'},
-    h('a', {class: 'skip', href: '#overview', onClick: skipToContent}, t('Skip to content')),
+    h('a', {class: 'skip', href: '#overview', onClick: skipToContent}, t('ui.skip-to-content')),
     h(Header),
-    h(Headline, {state: live.state, brief: address.view !== 'overview' || innerWidth < 700}),
-    h('main', {id: 'main', tabIndex: -1}, h(View, {key: address.view}))), root);
+    h('main', {id: 'main', tabIndex: -1},
+      h(Headline, {state: live.state, notices: address.view === 'overview', brief: address.view !== 'overview' || innerWidth < 700}),
+      h('div', {id: 'view'}, h(View, {key: address.view})))), root);
 }
 
 function followState() {
@@ -109,7 +112,7 @@ function followState() {
   let drawn = [];
   onChange(() => {
     setTitle();
-    const urgent = [live.connection, live.state.headline?.title, live.state.families, live.state.events];
+    const urgent = [live.connection, live.state.headline?.title, live.state.families, live.state.events, alerts];
     const pause = live.state.nodes.size > FEW_NODES ? 2 * REDRAW_MILLIS : REDRAW_MILLIS;
     if (!document.hidden && (performance.now() - drawnAt >= pause || urgent.some((part, i) => part !== drawn[i]))) {
       drawnAt = performance.now();
@@ -135,5 +138,5 @@ if (session.role) {
   watchAlerts();
   start();
 } else {
-  document.title = `⚫ ${t('Log in')} · Vedette`;
+  document.title = `⚫ ${t('ui.log-in')} · Vedette`;
 }

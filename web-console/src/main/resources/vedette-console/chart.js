@@ -1,9 +1,14 @@
 // One line chart over time, with a mark for each failover.
 import {t} from './i18n.js';
-import {bytes, minute, moment} from './words.js';
+import {clock, minute, moment} from './words.js';
 
 const {h} = window.preact;
-const {useEffect, useRef} = window.preactHooks;
+const {useEffect, useRef, useState} = window.preactHooks;
+
+const TICK_SECONDS = [5, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600];
+const TICKS_MAX = 5;
+/** A shorter drag is a click. */
+const DRAG_PIXELS_MIN = 8;
 
 function colour(name) {
   const probe = document.createElement('span');
@@ -16,12 +21,12 @@ function colour(name) {
 
 function drawMarks({ctx, chartArea: area, scales}, marks, ink) {
   ctx.save();
-  Object.assign(ctx, {strokeStyle: ink, fillStyle: ink, lineWidth: 1, font: '11px system-ui, sans-serif'});
+  Object.assign(ctx, {strokeStyle: ink, fillStyle: ink, lineWidth: 1, font: `11px ${getComputedStyle(document.body).fontFamily}`});
   ctx.setLineDash([4, 3]);
-  const label = t('Failover');
+  const label = t('ui.failover');
   const width = ctx.measureText(label).width;
   let free = 0;
-  for (const x of marks.map(at => scales.x.getPixelForValue(at))) {
+  for (const x of marks.filter(at => at >= scales.x.min && at <= scales.x.max).map(at => scales.x.getPixelForValue(at))) {
     ctx.stroke(new Path2D(`M${x} ${area.top}V${area.bottom}`));
     const left = Math.min(x - width / 2, area.right - width);
     if (left > free) {
@@ -33,20 +38,26 @@ function drawMarks({ctx, chartArea: area, scales}, marks, ink) {
 }
 
 /** Ticks at round times of the local clock. */
-function roundTicks(axis, every) {
+function roundTicks(axis) {
+  const every = 1000 * TICK_SECONDS.find(seconds => (axis.max - axis.min) / (1000 * seconds) <= TICKS_MAX || seconds === TICK_SECONDS.at(-1));
   const zone = new Date().getTimezoneOffset() * 60_000;
   axis.ticks = [];
   for (let value = Math.ceil((axis.min - zone) / every) * every + zone; value <= axis.max; value += every) axis.ticks.push({value});
 }
 
 /** lines are {label, colour, latest, data}; marks are times, oldest first. To follow a change of colours, give it another key. */
-export function LineChart({id, title, format, fromZero, lines, marks, from, to, tickMillis}) {
+export function LineChart({id, title, format, binary, max, fromZero = true, lines, marks, from, to, onZoom, empty}) {
+  const [drag, setDrag] = useState(null);
   const canvas = useRef(null);
   const chart = useRef(null);
   const currentMarks = useRef(marks);
   currentMarks.current = marks;
   useEffect(() => {
     const [text, line, alert] = ['soft', 'line', 'alert'].map(colour);
+    window.Chart.defaults.font.family = getComputedStyle(document.body).fontFamily;
+    const time = function (at) {
+      return this.max - this.min <= 150_000 ? clock(at) : minute(at);
+    };
     chart.current = new window.Chart(canvas.current, {
       type: 'line',
       data: {datasets: []},
@@ -55,10 +66,10 @@ export function LineChart({id, title, format, fromZero, lines, marks, from, to, 
         animation: false, maintainAspectRatio: false, parsing: false, normalized: true,
         layout: {padding: {top: 16}},
         interaction: {mode: 'nearest', axis: 'x', intersect: false},
-        elements: {point: {radius: 0}, line: {borderWidth: 1.5, borderJoinStyle: 'bevel'}},
+        elements: {point: {radius: 0}, line: {borderWidth: 1.75, borderJoinStyle: 'round'}},
         scales: {
-          x: {type: 'linear', afterBuildTicks: axis => roundTicks(axis, tickMillis), ticks: {color: text, maxRotation: 0, callback: minute}, grid: {color: line}},
-          y: {beginAtZero: fromZero, ticks: {color: text, maxTicksLimit: 5, precision: 0, callback: value => format(value)}, grid: {color: line}},
+          x: {type: 'linear', afterBuildTicks: roundTicks, ticks: {color: text, maxRotation: 0, callback: time}, grid: {display: false}, border: {color: line}},
+          y: {beginAtZero: fromZero, max, border: {display: false}, ticks: {color: text, maxTicksLimit: 5, precision: 0, callback: value => format(value)}, grid: {color: line}},
         },
         plugins: {
           legend: false,
@@ -71,17 +82,34 @@ export function LineChart({id, title, format, fromZero, lines, marks, from, to, 
   useEffect(() => {
     const {data, options} = chart.current;
     Object.assign(options.scales.x, {min: from, max: to});
-    if (format === bytes) {
-      const peak = Math.max(4, ...lines.flatMap(line => line.data.map(point => point.y || 0)));
+    if (binary) {
+      const peak = Math.max(4, ...lines.flatMap(line => line.data.map(point => (point.x >= from && point.x <= to && point.y) || 0)));
       options.scales.y.ticks.stepSize = 2 ** Math.ceil(Math.log2(peak / 4));
     }
     data.datasets = lines.map((line, i) =>
-      Object.assign(data.datasets[i] || {}, {label: line.label, data: line.data, borderColor: line.colour, backgroundColor: line.colour}));
+      Object.assign(data.datasets[i] || {}, {label: line.label, data: line.data, borderColor: line.colour,
+        backgroundColor: lines.length === 1 ? `${line.colour}22` : line.colour, fill: lines.length === 1 ? 'start' : false}));
     chart.current.update('none');
-  });
+  }, [lines, from, to]);
+  const pixel = event => event.clientX - canvas.current.getBoundingClientRect().left;
+  const selecting = {
+    onPointerDown: event => {
+      event.target.setPointerCapture(event.pointerId);
+      setDrag([pixel(event), pixel(event)]);
+    },
+    onPointerMove: event => drag && setDrag([drag[0], pixel(event)]),
+    onPointerCancel: () => setDrag(null),
+    onPointerUp: event => {
+      const ends = drag && [drag[0], pixel(event)].sort((a, b) => a - b);
+      setDrag(null);
+      if (ends && ends[1] - ends[0] >= DRAG_PIXELS_MIN) onZoom(...ends.map(x => chart.current.scales.x.getValueForPixel(x)));
+    },
+  };
   return h('section', {class: 'panel chart', 'data-chart': id, 'data-marks': marks.length},
     h('h2', null, title),
-    h('div', {class: 'canvas'}, h('canvas', {ref: canvas, role: 'img', 'aria-label': title})),
+    h('div', {class: 'canvas'}, h('canvas', {ref: canvas, role: 'img', 'aria-label': title, ...selecting}),
+      drag && h('i', {class: 'selection', style: {left: `${Math.min(...drag)}px`, width: `${Math.abs(drag[1] - drag[0])}px`}}),
+      lines.length === 0 && h('p', {class: 'hint'}, empty)),
     h('ul', {class: 'legend'}, lines.map(line =>
       h('li', null, h('i', {style: {background: line.colour}}), line.label, h('b', null, format(line.latest))))));
 }

@@ -1,116 +1,128 @@
-// The figures of the servers over ten minutes, an hour or a day: #charts/SPAN/FAMILY.
+// The figures of the servers over ten minutes, an hour or a day: #charts/SPAN/FAMILY, and the same for one node.
 import {alerts} from './alerts.js';
-import {get} from './api.js';
 import {LineChart} from './chart.js';
 import {t} from './i18n.js';
+import {icon} from './icons.js';
 import {now} from './live.js';
+import {micros} from './operating/parts.js';
 import {go, href} from './route.js';
-import {ago, bytes, count} from './words.js';
+import {highest, hitRate, sample, useHistory} from './series.js';
+import {ago, bytes, count, percentage, SERIES_COLOURS as COLOURS} from './words.js';
 
 const {h} = window.preact;
-const {useEffect, useMemo, useState} = window.preactHooks;
+const {useMemo, useState} = window.preactHooks;
 
 const SPANS = [
-  {id: 'minutes', name: t('10 minutes'), seconds: 600, tickMillis: 120_000, refreshMillis: 8000},
-  {id: 'hour', name: t('1 hour'), seconds: 3600, tickMillis: 600_000, refreshMillis: 10_000},
-  {id: 'day', name: t('24 hours'), seconds: 86_400, tickMillis: 4 * 3600_000, refreshMillis: 30_000},
+  {id: 'minutes', name: t('ui.10-minutes'), seconds: 600, refreshMillis: 8000},
+  {id: 'hour', name: t('ui.1-hour'), seconds: 3600, refreshMillis: 10_000},
+  {id: 'day', name: t('ui.24-hours'), seconds: 86_400, refreshMillis: 30_000},
 ];
+const perSecond = n => (n >= 0 ? `${bytes(n)}/s` : '–');
+/** Without `read`, a chart shows the column that has its id. */
 const CHARTS = [
-  {id: 'ops', title: t('Commands per second'), format: count, fromZero: true},
-  {id: 'memory', title: t('Memory'), format: bytes, fromZero: true},
-  {id: 'lag', title: t('Replication lag'), format: bytes, fromZero: true},
-  {id: 'clients', title: t('Clients'), format: count, fromZero: true},
-  {id: 'keys', title: t('Keys'), format: count, fromZero: true},
-  {id: 'offset', title: t('Replication offset'), format: count, fromZero: false},
+  {id: 'ops', title: t('ui.operations-per-second'), format: count},
+  {id: 'latency', title: t('ui.mean-command-latency'), format: micros, read: s => s.rate('commandMicros') / s.rate('calls')},
+  {id: 'cpu', title: t('ui.cpu-100-one-core'), format: percentage, read: s => s.rate('cpuMillis') / 10},
+  {id: 'memory', title: t('ui.memory'), format: bytes, binary: true},
+  {id: 'hits', title: t('ui.hit-rate'), format: percentage, max: 100, read: s => hitRate([s])},
+  {id: 'evictions', title: t('ui.evictions-per-second'), format: count, read: s => s.rate('evictions')},
+  {id: 'input', title: t('ui.network-in'), format: perSecond, binary: true, read: s => s.rate('inputBytes')},
+  {id: 'output', title: t('ui.network-out'), format: perSecond, binary: true, read: s => s.rate('outputBytes')},
+  {id: 'clients', title: t('ui.clients'), format: count},
+  {id: 'keys', title: t('ui.keys'), format: count},
+  {id: 'lag', title: t('ui.replication-lag'), format: bytes, binary: true},
+  {id: 'offset', title: t('ui.replication-offset'), format: count, fromZero: false},
 ];
-// Okabe and Ito's colours, told apart by most eyes.
-const COLOURS = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9'];
 const GREY = '#8a8f9f';
 const DARK = matchMedia('(prefers-color-scheme: dark)');
+const ZOOM_STEPS_MIN = 5;
 
-/** The rows of a span, kept current by asking for the new ones only. */
-function useRows(span) {
-  const [history, setHistory] = useState({rows: [], columns: [], step: 0});
-  useEffect(() => {
-    const ended = new AbortController();
-    let rows = [];
-    let timer;
-    const load = async () => {
-      try {
-        for (let more = !document.hidden; more;) {
-          const from = rows.at(-1)?.at ?? 0;
-          const page = await get('api/history', {seconds: span.seconds, from}, ended.signal);
-          rows = [...rows.filter(row => row.at < from && row.at > now() - span.seconds * 1000), ...page.rows];
-          more = page.more;
-          if (!more) setHistory({...page, rows});
-        }
-      } catch (error) {
-        setHistory(old => ({...old, problem: error.message}));
-      }
-      if (!ended.signal.aborted) timer = setTimeout(load, document.hidden || rows.length < 2 ? 2000 : span.refreshMillis);
-    };
-    load();
-    return () => {
-      ended.abort();
-      clearTimeout(timer);
-    };
-  }, []);
-  return history;
-}
-
-/** The highest figure among some servers in each row, with a hole where there is none. */
-function line({rows, step}, column, ids, label, colour) {
-  const values = rows.map(row => ids.reduce((highest, id) => Math.max(highest, row.nodes[id]?.[column] ?? -1), -1));
+/** A line through one value for each row, with a hole where there is none. */
+function line({rows, step}, values, label, colour) {
   const data = [];
   rows.forEach(({at}, i) => {
-    if (values[i] < 0) return;
+    if (!(values[i] >= 0)) return;
     data.push({x: at, y: values[i]});
     if (!(values[i + 1] >= 0 && rows[i + 1].at - at <= 2 * step)) data.push({x: at + step - 2, y: values[i]}, {x: at + step - 1, y: NaN});
   });
-  return {label, colour, data, latest: rows.at(-1).at > now() - 3 * step ? values.at(-1) : -1};
+  return {label, colour, data, latest: rows.at(-1).at > now() - 3 * step - 10_000 ? values.slice(-2).findLast(value => value >= 0) : -1};
 }
 
 /** A line each for the servers with the highest peaks, and a grey one for all others. */
-function lines(history, column, ids, label) {
-  const peaks = new Map(ids.map(id => [id, history.rows.reduce((peak, row) => Math.max(peak, row.nodes[id]?.[column] ?? -1), -1)]));
+function lines(history, chart, ids, label) {
+  const read = chart.read ?? (s => s.value(chart.id));
+  const values = new Map(ids.map(id => [id, history.rows.map((_, i) => read(sample(history, i, id)))]));
+  const peaks = new Map(ids.map(id => [id, highest(values.get(id))]));
   const ranked = ids.filter(id => peaks.get(id) >= 0).sort((a, b) => peaks.get(b) - peaks.get(a));
   const named = ranked.slice(0, COLOURS.length).sort();
   const rest = ranked.slice(COLOURS.length);
   // Where there are colours enough, a server has the same one in every chart.
   const palette = ids.length <= COLOURS.length ? ids : named;
   return [
-    ...named.map(id => line(history, column, [id], label(id), COLOURS[palette.indexOf(id)])),
-    ...rest.length ? [line(history, column, rest, rest.length === 1 ? label(rest[0]) : t('highest of {n} others', {n: rest.length}), GREY)] : [],
+    ...named.map(id => line(history, values.get(id), label(id), COLOURS[palette.indexOf(id)])),
+    ...rest.length ? [line(history, history.rows.map((_, i) => highest(rest.map(id => values.get(id)[i]))),
+      rest.length === 1 ? label(rest[0]) : t('ui.highest-n-others', {n: rest.length}), GREY)] : [],
   ];
 }
 
-function Grid({span, family, families}) {
-  const history = useRows(span);
-  const colours = document.documentElement.dataset.theme + DARK.matches;
-  return useMemo(() => {
-    const to = now();
-    const from = to - span.seconds * 1000;
-    const wanted = id => !family || family.members.includes(id);
-    const ids = [...new Set(history.rows.flatMap(row => Object.keys(row.nodes)))].filter(wanted).sort();
-    const label = id => [id, families.find(f => f.guarded && f.members.includes(id))?.name].filter(Boolean).join(' · ');
-    const marks = alerts.filter(alert => alert.kind === 'failover' && alert.since >= from && alert.nodes.some(wanted)).map(alert => alert.since);
-    return h('div', null,
-      history.problem && h('p', {class: 'notice'}, history.problem),
-      h('div', {class: 'charts'}, CHARTS.map(chart => h(LineChart,
-        {...chart, key: chart.id + colours, lines: lines(history, history.columns.indexOf(chart.id), ids, label), marks, from, to, tickMillis: span.tickMillis}))),
-      history.step > 0 && h('p', {class: 'hint'}, t('Each point is the highest value within {time}.', {time: ago(history.step)})));
-  }, [history, family?.members.join(), colours, alerts]);
+function ZoomButtons({from, to, zoomed, onZoom, onReset}) {
+  const width = to - from;
+  const button = (id, label, sign, start, end, enabled) =>
+    h('button', {id, title: label, 'aria-label': label, 'aria-disabled': !enabled, onClick: () => enabled && onZoom(start, end)}, icon(sign));
+  return h('div', {class: 'segments', role: 'group', 'aria-label': t('ui.zoom')},
+    button('pan-left', t('ui.earlier'), 'left', from - width / 2, to - width / 2, zoomed),
+    button('zoom-in', t('ui.zoom-in'), 'zoomIn', zoomed ? from + width / 4 : from + width / 2, zoomed ? to - width / 4 : to, true),
+    button('zoom-out', t('ui.zoom-out'), 'zoomOut', from - width / 2, to + width / 2, zoomed),
+    button('pan-right', t('ui.later'), 'right', from + width / 2, to + width / 2, zoomed),
+    h('button', {id: 'zoom-reset', 'aria-disabled': !zoomed, onClick: onReset}, t('ui.reset-zoom')));
 }
+
+/** members: the servers to draw; all if undefined. All charts share one zoom. */
+function Grid({span, members, families, children}) {
+  const history = useHistory(span);
+  const [zoom, setZoom] = useState(null);
+  const colours = document.documentElement.dataset.theme + DARK.matches;
+  const wanted = id => !members || members.includes(id);
+  const {drawn, latest} = useMemo(() => {
+    const ids = [...new Set(history.rows.flatMap(row => Object.keys(row.nodes)))].filter(wanted).sort();
+    const label = id => [id, families.length > 1 && families.find(f => f.guarded && f.members.includes(id))?.name].filter(Boolean).join(' · ');
+    return {drawn: CHARTS.map(chart => lines(history, chart, ids, label)), latest: now()};
+  }, [history, members?.join()]);
+  // A young console's data is spread over the chart's width instead of being squeezed to its right edge.
+  const earliest = Math.max(latest - span.seconds * 1000, Math.min(history.rows[0]?.at ?? 0, latest - span.seconds * 100));
+  const [from, to] = zoom ?? [earliest, latest];
+  const onZoom = (start, end) => {
+    const width = Math.max(end - start, ZOOM_STEPS_MIN * history.step);
+    const left = Math.max(earliest, Math.min(start, latest - width));
+    setZoom(width >= latest - earliest - history.step ? null : [left, left + width]);
+  };
+  const grid = useMemo(() => {
+    const marks = alerts.filter(alert => alert.kind === 'failover' && alert.since >= earliest && alert.nodes.some(wanted)).map(alert => alert.since);
+    const empty = history.step > 0 ? t('ui.no-data-in-period') : t('ui.loading');
+    return h('div', {class: 'charts'}, CHARTS.map((chart, i) => h(LineChart, {...chart, key: chart.id + colours, lines: drawn[i], marks, from, to, onZoom, empty})));
+  }, [drawn, colours, alerts, zoom]);
+  return h('div', {class: 'stack'},
+    h('div', {class: 'pagehead'}, children, h(ZoomButtons, {from, to, zoomed: Boolean(zoom), onZoom, onReset: () => setZoom(null)})),
+    history.problem && h('p', {class: 'notice'}, history.problem),
+    grid,
+    history.step > 0 && h('p', {class: 'hint'}, t('ui.drag-across-chart-zoom', {time: ago(history.step)})));
+}
+
+const spanLinks = (span, address) => h('nav', {class: 'segments spans', 'aria-label': t('ui.time')}, SPANS.map(each =>
+  h('a', {href: address(each.id), 'aria-current': each === span ? 'true' : undefined}, each.name)));
 
 export function Charts({state, path: [spanId, name]}) {
   const span = SPANS.find(({id}) => id === spanId) || SPANS[0];
   const family = state.families.find(f => f.name === name);
-  return [
-    h('div', {class: 'controls'},
-      h('nav', {class: 'spans', 'aria-label': t('Time')}, SPANS.map(each =>
-        h('a', {class: 'chip', href: href('charts', each.id, name), 'aria-current': each === span ? 'true' : undefined}, each.name))),
-      h('label', null, t('Family'), h('select', {id: 'chart-family', value: name || '', onChange: e => go('charts', span.id, e.target.value || undefined)},
-        h('option', {value: ''}, t('All nodes')), state.families.map(f => h('option', {value: f.name, key: f.name}, f.name))))),
-    name && !family ? h('p', {class: 'notice'}, t('No family {name} is known.', {name})) : h(Grid, {key: span.id, span, family, families: state.families}),
-  ];
+  if (name && !family) return h('p', {class: 'notice'}, t('ui.unknown-replication-group-name', {name}));
+  return h(Grid, {key: span.id, span, members: family?.members, families: state.families},
+    h('h1', {class: 'grow'}, t('ui.charts')),
+    h('select', {id: 'chart-family', 'aria-label': t('ui.replication-group'), value: name || '', onChange: e => go('charts', span.id, e.target.value || undefined)},
+      h('option', {value: ''}, t('ui.all-nodes')), state.families.map(f => h('option', {value: f.name, key: f.name}, f.name))),
+    spanLinks(span, id => href('charts', id, name)));
+}
+
+export function NodeCharts({id, spanId}) {
+  const span = SPANS.find(each => each.id === spanId) || SPANS[0];
+  return h(Grid, {key: span.id, span, members: [id], families: []}, spanLinks(span, each => href('node', id, 'charts', each)));
 }

@@ -30,7 +30,7 @@ export async function confirm({title, text, commands = [], action}) {
     text && h('p', null, text),
     commands.length > 0 && h('pre', null, commands.join('\n')),
     h('div', {class: 'buttons'},
-      h('button', {id: 'confirm-no', autofocus: true, onClick: () => close(false)}, t('Cancel')),
-      h('button', {id: 'confirm-yes', class: 'harm', onClick: () => close(true)}, action || t('Run it'))),
+      h('button', {id: 'confirm-no', autofocus: true, onClick: () => close(false)}, t('ui.cancel')),
+      h('button', {id: 'confirm-yes', class: 'harm', onClick: () => close(true)}, action || t('ui.run'))),
   ]));
 }

@@ -1,67 +1,81 @@
-// The worst condition with what to do, the others below it, and the title of the tab.
-import {t, told, toldLabelled} from './i18n.js';
+// The health indicator in the header, the list of problems, and the title of the tab.
+import {localized, t} from './i18n.js';
+import {icon} from './icons.js';
 import {live, now} from './live.js';
 import {href} from './route.js';
+import {may} from './session.js';
 import {ago, clock} from './words.js';
 
 const {h} = window.preact;
 
-const ICON = {ok: '✓', info: 'i', warn: '!', alert: '!!', off: '–'};
-const SIGN = {alert: '🔴 ', warn: '🟠 ', off: '⚫ '};
-/** Conditions that stand open below the headline; the others are a click away. */
-const OTHERS_MAX = 3;
+const SIGN = {alert: '🔴 ', warn: '🟠 ', unknown: '⚪ ', off: '⚫ '};
+/** Rows that are open on the overview; the others are a click away. */
+const ROWS_MAX = 3;
+const PROBLEMS = ['alert', 'warn'];
+const TABS = {memory: t('ui.memory-usage'), persistence: t('ui.persistence'), clients: t('ui.clients'), operate: t('ui.operate'), config: t('ui.configuration')};
+/** The node's tab on which a problem is investigated or fixed, by the code of its title. */
+const TAB_OF = {
+  'memory-short.title': 'memory', 'memory-short.replica.title': 'memory', 'memory-short.host.title': 'memory', 'writes-refused.oom.title': 'memory',
+  'save-failed.title': 'persistence', 'writes-refused.misconf.title': 'persistence', 'writes-refused.noreplicas.title': 'config',
+  'clients-full.title': 'clients', 'writes-paused.title': 'operate', 'replica-promoted.title': 'operate',
+};
 
-/** What the console said last is no news once it is gone. */
+/** The console's last headline is outdated once the connection is lost. */
 function present() {
   if (live.connection !== 'lost') return live.state.headline;
   return {
     level: 'off',
-    title: t('Not connected to the console'),
-    detail: live.state.version < 0 ? t('The console does not answer.') : t('What is shown is from {time}.', {time: clock(live.lastHeard + live.skew)}),
-    advice: t('The page connects again by itself as soon as the console is there.'),
-    others: [],
-    news: '',
+    code: 'disconnected',
+    title: t('ui.not-connected-console'),
+    detail: live.state.version < 0 ? t('ui.console-unreachable') : t('ui.data-below-from-time', {time: clock(live.lastHeard + live.skew)}),
+    advice: t('ui.page-reconnects-automatically'),
+    nodes: [],
   };
 }
 
 export function setTitle() {
   const headline = present();
-  const title = headline ? `${SIGN[headline.level] || ''}${told(headline.title)} · Vedette` : 'Vedette';
+  const title = headline ? `${SIGN[headline.level] || ''}${localized(headline, 'title')} · Vedette` : 'Vedette';
   if (document.title !== title) document.title = title;
 }
 
-/** A link to the page that says more about a condition. */
-function Lead({condition: {code, detail, nodes: [node]}}) {
-  const refused = error => code === 'writes-refused' && detail.includes(error);
-  if (!node) return null;
-  if (code === 'memory-short' || refused('OOM')) return h('a', {href: href('node', node, 'memory')}, t('What takes the memory'));
-  if (code === 'save-failed' || refused('MISCONF')) return h('a', {href: href('node', node, 'persistence')}, t('Persistence'));
-  return h('a', {href: href('node', node)}, t('Open {node}', {node}));
+export function Health({state}) {
+  const headline = present();
+  const level = !headline ? 'unknown' : headline.level === 'info' ? 'ok' : headline.level;
+  const problems = state.conditions.filter(condition => PROBLEMS.includes(condition.level)).length;
+  const text = !headline ? t('ui.connecting') : {ok: t('ui.healthy'), unknown: t('ui.unknown'), off: t('ui.not-connected')}[level] ?? t('ui.n-problems', {n: problems});
+  return h('a', {id: 'health', class: `health ${level}`, href: '#overview', title: localized(headline, 'detail'), 'data-level': level},
+    icon(level), h('span', {role: 'status'}, text));
 }
 
-const explanation = ({detail, advice}) => [told(detail), ' ', h('span', {class: 'advice'}, told(advice)), ' '];
-
-function Others({id, conditions}) {
-  return h('ul', {class: 'others', id}, conditions.map(condition =>
-    h('li', {class: condition.level, key: condition.code + condition.nodes, 'data-code': condition.code},
-      h('b', null, told(condition.title)), ' ', explanation(condition), h(Lead, {condition}))));
+function Action({condition: {code, level, messages, nodes: [node]}}) {
+  if (!node || level === 'info') return null;
+  const wanted = code === 'no-candidate' ? 'operate' : TAB_OF[messages?.title?.code];
+  const tab = wanted === 'operate' && !may('operator') ? undefined : wanted;
+  return h('a', {class: 'button', href: href('node', node, tab)}, TABS[tab] ?? t('ui.open-node'), icon('right'));
 }
 
-/** With brief, all but the worst condition are folded away. */
-export function Headline({state, brief}) {
+const rows = (conditions, running) => h('ul', null, conditions.map(condition =>
+  h('li', {class: condition.level, key: `${condition.code} ${condition.messages?.title?.code} ${condition.nodes}`, 'data-code': condition.code},
+    icon(condition.level),
+    h('div', null,
+      h('h2', {'data-since': running && condition.level === 'alert' && running.oldMaster === condition.nodes[0] ? ago(now() - running.started) : undefined},
+        localized(condition, 'title')),
+      h('p', {class: 'cause'}, localized(condition, 'detail')),
+      condition.advice && h('p', {class: 'advice'}, localized(condition, 'advice'))),
+    h(Action, {condition}))));
+
+/** One row for each condition. With brief, notices are left out and only the worst problem is open. */
+export function Headline({state, brief, notices}) {
   const headline = present();
   if (!headline) return null;
-  const running = headline.level !== 'off' && state.failovers.find(f => f.running);
-  const worst = state.conditions.find(condition => condition.detail === headline.detail);
-  const open = headline.others.slice(0, brief ? 0 : OTHERS_MAX);
-  const more = headline.others.slice(open.length);
-  return h('section', {class: `headline ${headline.level}`, id: 'headline'},
-    h('span', {class: 'sign', 'aria-hidden': 'true'}, ICON[headline.level]),
-    h('div', null,
-      h('h1', {'aria-live': 'polite'}, told(headline.title)),
-      h('p', null, explanation(headline), worst && h(Lead, {condition: worst})),
-      open.length > 0 && h(Others, {id: 'conditions', conditions: open}),
-      more.length > 0 && h('details', null, h('summary', null, t('{n} more', {n: more.length})), h(Others, {conditions: more})),
-      headline.news && h('p', {class: 'news'}, toldLabelled(headline.news))),
-    running && h('span', {class: 'since', 'aria-hidden': 'true'}, ago(now() - running.started)));
+  // A routine check is only shown in the header, so that the page does not jump.
+  const all = headline.level === 'off' ? [headline] : [...state.conditions, headline.recent].filter(condition =>
+    condition && condition.code !== 'checking' && (notices || condition.level !== 'info'));
+  if (all.length === 0) return null;
+  const shown = brief ? 1 : ROWS_MAX;
+  const running = state.failovers.find(f => f.running);
+  return h('section', {class: notices ? 'headline' : 'headline compact', id: 'headline', 'aria-label': t('ui.problems')},
+    rows(all.slice(0, shown), running),
+    all.length > shown && h('details', null, h('summary', null, t('ui.n-more', {n: all.length - shown})), rows(all.slice(shown), running)));
 }

@@ -1,5 +1,5 @@
 // INFO of a node by section; what changed lately is highlighted. A second node can be put beside it.
-import {t, told} from './i18n.js';
+import {t} from './i18n.js';
 import {live, now} from './live.js';
 import {ago, ROLE} from './words.js';
 
@@ -12,7 +12,7 @@ function NodeChoice({label, nodes, value, none, onChange}) {
   return h('label', null, label,
     h('select', {value, onChange: e => onChange(e.target.value)},
       none && h('option', {value: ''}, none),
-      nodes.map(n => h('option', {value: n.id, key: n.id}, `${n.id} (${ROLE[n.role].toLowerCase()}${n.silent ? `, ${t('silent')}` : ''})`))));
+      nodes.map(n => h('option', {value: n.id, key: n.id}, `${n.id} (${ROLE[n.role].toLowerCase()}${n.silent ? `, ${t('ui.unreachable')}` : ''})`))));
 }
 
 function Value({id, section, field, value}) {
@@ -31,9 +31,9 @@ export function Info({state, chosen, onChoose}) {
   if (!node || node.via === 'mention') {
     return h('section', {class: 'panel info'},
       h('div', {class: 'controls'}, h('h2', null, 'INFO'),
-        onChoose && nodes.length > 0 && h(NodeChoice, {label: t('Node'), nodes, value: '', none: t('choose one'), onChange: onChoose})),
-      h('p', {class: 'hint', id: 'info-none'}, node ? t('{node} is known from others only and has not reported.', {node: node.id})
-        : chosen ? t('No node {node} is known.', {node: chosen}) : t('No node has reported yet.')));
+        onChoose && nodes.length > 0 && h(NodeChoice, {label: t('ui.node'), nodes, value: '', none: t('ui.select-one'), onChange: onChoose})),
+      h('p', {class: 'hint', id: 'info-none'}, node ? t('ui.console-knows-node-only', {node: node.id})
+        : chosen ? t('ui.unknown-node-node', {node: chosen}) : t('ui.no-node-reported-yet')));
   }
   const left = state.info.get(node.id) || {};
   const right = other && state.info.get(other);
@@ -51,20 +51,20 @@ export function Info({state, chosen, onChoose}) {
   return h('section', {class: 'panel info', 'aria-labelledby': 'info-title'},
     h('div', {class: 'controls'},
       h('h2', {id: 'info-title'}, 'INFO'),
-      onChoose && h(NodeChoice, {label: t('Node'), nodes, value: node.id, onChange: onChoose}),
-      h(NodeChoice, {label: t('Beside'), nodes: nodes.filter(n => n.id !== node.id), value: other, none: t('nothing'), onChange: setOther}),
-      right && h('label', {class: 'check'}, h('input', {type: 'checkbox', checked: onlyDifferent, onChange: e => setOnlyDifferent(e.target.checked)}), t('only differences')),
-      h('label', {class: 'grow'}, t('Search'),
-        h('input', {id: 'info-search', type: 'search', value: search, placeholder: t('field, value or section'), onInput: e => setSearch(e.target.value)})),
-      h('span', {class: 'hint', role: 'status'}, t('{n} fields', {n: found}))),
+      onChoose && h(NodeChoice, {label: t('ui.node'), nodes, value: node.id, onChange: onChoose}),
+      h(NodeChoice, {label: t('ui.compare-with'), nodes: nodes.filter(n => n.id !== node.id), value: other, none: t('ui.none'), onChange: setOther}),
+      right && h('label', {class: 'check'}, h('input', {type: 'checkbox', checked: onlyDifferent, onChange: e => setOnlyDifferent(e.target.checked)}), t('ui.only-differences')),
+      h('label', {class: 'grow'}, t('ui.search'),
+        h('input', {id: 'info-search', type: 'search', value: search, placeholder: t('ui.field-value-or-section'), onInput: e => setSearch(e.target.value)})),
+      h('span', {class: 'hint', role: 'status'}, t('ui.n-fields', {n: found}))),
     node.silent && h('p', {class: 'notice'}, node.seen
-      ? t('Silent for {time}; this is what it said last.', {time: ago(now() - node.seen)}) : `${t('No answer yet.')} ${told(node.problem)}`),
-    h('nav', {class: 'chips', 'aria-label': t('Sections')}, sections.map(({section}) =>
-      h('button', {key: section, class: 'chip', onClick: () => document.getElementById(`section-${section}`).scrollIntoView({block: 'start'})}, section || t('other')))),
+      ? t('ui.unreachable-for-time-these', {time: ago(now() - node.seen)}) : `${t('ui.not-reached-yet')} ${node.problem}`),
+    h('nav', {class: 'chips', 'aria-label': t('ui.sections')}, sections.map(({section}) =>
+      h('button', {key: section, class: 'chip', onClick: () => document.getElementById(`section-${section}`).scrollIntoView({block: 'start'})}, section || t('ui.other')))),
     h('div', {class: 'sections'}, sections.map(({section, fields, a, b}) =>
       h('table', {class: 'fields', id: `section-${section}`, key: section},
-        h('caption', null, section || t('other')),
-        h('thead', {class: right ? '' : 'hidden'}, h('tr', null, h('th', {scope: 'col'}, t('Field')), h('th', {scope: 'col'}, node.id), right && h('th', {scope: 'col'}, other))),
+        h('caption', null, section || t('ui.other')),
+        h('thead', {class: right ? '' : 'hidden'}, h('tr', null, h('th', {scope: 'col'}, t('ui.field')), h('th', {scope: 'col'}, node.id), right && h('th', {scope: 'col'}, other))),
         h('tbody', null, fields.map(field => h('tr', {key: field, class: right && a[field] !== b[field] ? 'differs' : '', 'data-field': field},
           h('th', {scope: 'row'}, field),
           h(Value, {id: node.id, section, field, value: a[field]}),

@@ -5,16 +5,16 @@ import {t} from './i18n.js';
 const {h} = window.preact;
 
 const SHORTCUTS = [
-  ['1 – 9', t('Go to a view')],
-  ['/', t('Search')],
-  ['Esc', t('Leave a field or a dialog')],
-  ['?', t('Keyboard shortcuts')],
+  ['1 – 9', t('ui.go-page')],
+  ['/', t('ui.search')],
+  ['Esc', t('ui.leave-field-or-dialog')],
+  ['?', t('ui.keyboard-shortcuts')],
 ];
 
 export function showShortcuts() {
-  modal('shortcuts', t('Keyboard shortcuts'), close => [
+  modal('shortcuts', t('ui.keyboard-shortcuts'), close => [
     h('table', null, SHORTCUTS.map(([key, what]) => h('tr', null, h('td', null, h('kbd', {class: 'type'}, key)), h('td', null, what)))),
-    h('button', {onClick: close}, t('Close')),
+    h('button', {onClick: close}, t('ui.close')),
   ]);
 }
 

@@ -1,6 +1,7 @@
 // A small redis-cli: a command, a node, the answer.
-import {post} from './api.js';
-import {t, toldLabelled} from './i18n.js';
+import {localized, t} from './i18n.js';
+import {ShellConnection} from './shell-connection.js';
+import {commandOf, suggestions, Suggestions, Syntax, useCommands} from './shell-help.js';
 import {ROLE} from './words.js';
 
 const {h} = window.preact;
@@ -9,9 +10,22 @@ const {useEffect, useRef, useState} = window.preactHooks;
 const ENTRIES_MAX = 100;
 // Kept while the page lives, so that looking at another view loses nothing. The node stays until the user takes another:
 // a prompt that moves by itself would send what is half typed to the wrong place.
-const kept = {entries: [], lines: [], node: '', role: ''};
+const kept = {entries: [], lines: [], node: '', role: '', connection: null};
 
-const roleOf = node => !node ? t('gone') : node.replacedBy ? t('replaced master') : ROLE[node.role].toLowerCase();
+addEventListener('pagehide', () => kept.connection?.close());
+
+function connect(login, db = 0) {
+  kept.connection?.close();
+  kept.connection = new ShellConnection(kept.node, login, db);
+}
+
+/** As in redis-cli: the address, the database, and (TX) inside a transaction. */
+function promptOf(connection) {
+  if (!connection || connection.status === 'lost') return `${t('ui.not-connected-lower')}>`;
+  return `${connection.node}[${connection.db}]${connection.session?.transaction ? '(TX)' : ''}>`;
+}
+
+const roleOf = node => !node ? t('ui.removed') : node.replacedBy ? t('ui.replaced-master') : ROLE[node.role].toLowerCase();
 
 function choose(nodes, id) {
   const first = nodes.find(n => n.role === 'master' && !n.silent && !n.replacedBy) || nodes[0];
@@ -25,13 +39,21 @@ function choose(nodes, id) {
   return node;
 }
 
+function Lost({connection, onReconnect}) {
+  return h('div', {class: 'question', id: 'shell-lost', role: 'alert'},
+    h('p', null, connection.problem || t('ui.connection-node-lost', connection), ' ',
+      connection.session?.transaction && t('ui.open-transaction-discarded'), ' ',
+      connection.session && t('ui.new-connection-selects-database', connection)),
+    h('button', {id: 'shell-reconnect', class: 'primary', onClick: onReconnect}, t('ui.reconnect')));
+}
+
 function Question({text, onYes, onNo}) {
   const no = useRef(null);
   useEffect(() => no.current.focus(), [text]);
   return h('div', {class: 'question', role: 'alertdialog', 'aria-labelledby': 'shell-question', id: 'shell-ask', onKeyDown: e => { if (e.key === 'Escape') onNo(); }},
-    h('p', {id: 'shell-question'}, toldLabelled(text)),
-    h('button', {type: 'button', ref: no, onClick: onNo}, t('Do not run it')),
-    h('button', {type: 'button', class: 'harm', id: 'shell-yes', onClick: onYes}, t('Run it')));
+    h('p', {id: 'shell-question'}, text),
+    h('button', {type: 'button', ref: no, onClick: onNo}, t('ui.cancel')),
+    h('button', {type: 'button', class: 'harm', id: 'shell-yes', onClick: onYes}, t('ui.run')));
 }
 
 export function Shell({state, chosen, onChoose}) {
@@ -43,24 +65,43 @@ export function Shell({state, chosen, onChoose}) {
   const [password, setPassword] = useState('');
   const [busy, setBusy] = useState(false);
   const [asked, setAsked] = useState(null);
+  const [active, setActive] = useState(-1);
+  const [completing, setCompleting] = useState(false);
+  const [, redraw] = useState();
   const output = useRef(null);
   const input = useRef(null);
   useEffect(() => { output.current.scrollTop = output.current.scrollHeight; }, [entries.length]);
   const node = choose(nodes, chosen);
   const target = kept.node;
   const role = roleOf(node);
+  if (node && kept.connection?.node !== target) connect({user, password});
+  const connection = kept.connection?.node === target ? kept.connection : null;
+  if (connection) connection.onChange = () => redraw({});
+  const usable = node && connection.status !== 'lost';
+  const commands = useCommands(node ? target : '');
+  const choices = completing ? suggestions(commands, line) : [];
+  const type = (text, complete = false) => {
+    setLine(text);
+    setCompleting(complete);
+    setActive(-1);
+  };
+  const reconnect = () => {
+    connect({user, password}, connection.db);
+    redraw({});
+    input.current.focus();
+  };
   useEffect(() => setAsked(null), [target]);
   const add = entry => {
     kept.entries = [...kept.entries, entry].slice(-ENTRIES_MAX);
     setEntries(kept.entries);
   };
-  const send = async request => {
+  const send = async (text, agreed) => {
     setBusy(true);
     setAsked(null);
-    const entry = {at: Date.now(), node: request.node, line: request.line};
+    const entry = {at: Date.now(), prompt: promptOf(connection), line: text};
     try {
-      const answer = await post('api/command', request);
-      if (answer.question !== undefined) setAsked({text: answer.question, request});
+      const answer = await connection.send(text, agreed);
+      if (answer.question !== undefined) setAsked({...answer, line: text});
       else add({...entry, text: answer.text, isError: answer.isError, millis: answer.millis});
     } catch (e) {
       add({...entry, text: e.message, failed: true});
@@ -70,60 +111,76 @@ export function Shell({state, chosen, onChoose}) {
   const run = event => {
     event.preventDefault();
     const typed = line.trim();
-    if (!typed || !node || busy || asked) return;
+    if (!typed || !usable || busy || asked) return;
     setBack(0);
-    setLine('');
+    type('');
     if (typed.toLowerCase() === 'clear') {
       kept.entries = [];
       setEntries([]);
       return;
     }
     kept.lines = [typed, ...kept.lines.filter(l => l !== typed)].slice(0, ENTRIES_MAX);
-    send({node: target, line: typed, user, password, ask: true});
+    send(typed);
   };
   const dismiss = () => {
-    setLine(asked.request.line);
+    type(asked.line);
     setAsked(null);
     input.current.focus();
   };
-  const recall = event => {
+  const onKey = event => {
     const step = {ArrowUp: 1, ArrowDown: -1}[event.key];
+    if (event.isComposing) return;
+    if (choices.length > 0 && (step || event.key === 'Escape' || (event.key === 'Tab' && !event.shiftKey) || (event.key === 'Enter' && active >= 0))) {
+      event.preventDefault();
+      event.stopPropagation();
+      if (step) setActive((Math.max(active, step > 0 ? 0 : -1) - step + choices.length) % choices.length);
+      else type(event.key === 'Escape' ? line : choices[Math.max(0, active)].line, event.key !== 'Escape');
+      return;
+    }
     if (!step) return;
     event.preventDefault();
     const to = Math.min(kept.lines.length, Math.max(0, back + step));
     setBack(to);
-    setLine(to === 0 ? '' : kept.lines[to - 1]);
+    type(to === 0 ? '' : kept.lines[to - 1]);
   };
   return h('section', {class: 'panel shell', 'aria-labelledby': 'shell-title'},
     h('div', {class: 'controls'},
-      h('h2', {id: 'shell-title'}, t('Shell')),
-      h('label', null, t('Node'), h('select', {id: 'shell-node', value: target, onChange: e => {
+      h('h1', {id: 'shell-title', class: 'grow'}, t('ui.shell')),
+      h('label', null, h('select', {id: 'shell-node', 'aria-label': t('ui.node'), value: target, onChange: e => {
         setAsked(null);
         onChoose(e.target.value);
-      }}, !node && h('option', {value: target}, `${target} (${t('unknown')})`), nodes.map(n => h('option', {value: n.id, key: n.id}, `${n.id} (${ROLE[n.role].toLowerCase()}${n.silent ? `, ${t('silent')}` : ''})`)))),
+      }}, !node && h('option', {value: target}, `${target} (${t('ui.unknown-lower')})`), nodes.map(n => h('option', {value: n.id, key: n.id}, `${n.id} (${ROLE[n.role].toLowerCase()}${n.silent ? `, ${t('ui.unreachable')}` : ''})`)))),
       h('details', null,
-        h('summary', null, t('Log in at the node')),
+        h('summary', null, t('ui.log-in-node')),
         h('div', {class: 'login'},
-          h('label', null, t('User'), h('input', {value: user, autocomplete: 'off', placeholder: 'default', onInput: e => setUser(e.target.value)})),
-          h('label', null, t('Password'), h('input', {type: 'password', value: password, autocomplete: 'off', onInput: e => setPassword(e.target.value)}))))),
-    h('div', {class: 'output', ref: output, role: 'log', tabIndex: 0, 'aria-label': t('Answers'), id: 'shell-output'},
+          h('label', null, t('ui.user'), h('input', {value: user, autocomplete: 'off', placeholder: 'default', onInput: e => setUser(e.target.value)})),
+          h('label', null, t('ui.password'), h('input', {type: 'password', value: password, autocomplete: 'off', onInput: e => setPassword(e.target.value)})),
+          h('button', {id: 'shell-login', disabled: !node, onClick: reconnect}, t('ui.reconnect'))))),
+    h('div', {class: 'output', ref: output, role: 'log', tabIndex: 0, 'aria-label': t('ui.replies'), id: 'shell-output'},
       entries.length === 0 && h('p', {class: 'hint'},
-        t('Type a command such as PING or INFO replication. Each runs by itself, as a new client would run it. Arrow up brings back earlier ones; clear empties this window.')),
+        t('ui.type-command-such-as')),
       entries.map(e => h('div', {class: 'entry', key: e.at},
-        h('div', {class: 'prompt'}, h('span', {class: 'where'}, `${e.node}> `), e.line, e.millis !== undefined && h('span', {class: 'took'}, `${e.millis} ms`)),
+        h('div', {class: 'prompt'}, h('span', {class: 'where'}, `${e.prompt} `), e.line, e.millis !== undefined && h('span', {class: 'took'}, `${e.millis} ms`)),
         h('pre', {class: e.failed || e.isError ? 'bad' : ''}, e.text)))),
     role !== kept.role && kept.role && h('p', {class: 'notice', id: 'shell-role', role: 'status'},
-      node ? t('{target} was a {before} when you chose it and is a {role} now. Commands still go there.', {target, before: kept.role, role})
-        : t('{target} is no longer known.', {target}), ' ',
-      node && h('button', {onClick: () => { kept.role = role; setBack(0); input.current.focus(); setEntries([...kept.entries]); }}, t('Understood'))),
-    !node && !kept.role && target && h('p', {class: 'notice'}, t('No node {target} is known. Choose one above.', {target})),
-    asked && h(Question, {text: asked.text, onNo: dismiss, onYes: () => {
-      send({...asked.request, agreed: asked.text});
+      node ? t('ui.target-changed-from-before', {target, before: kept.role, role})
+        : t('ui.target-no-longer-known', {target}), ' ',
+      node && h('button', {onClick: () => { kept.role = role; setBack(0); input.current.focus(); setEntries([...kept.entries]); }}, t('ui.ok'))),
+    !node && !kept.role && target && h('p', {class: 'notice'}, t('ui.unknown-node-target-select', {target})),
+    node && connection.status === 'lost' && h(Lost, {connection, onReconnect: reconnect}),
+    connection?.status === 'bus' && h('p', {class: 'notice', id: 'shell-bus'},
+      t('ui.there-no-direct-connection')),
+    asked && h(Question, {text: localized(asked, 'question'), onNo: dismiss, onYes: () => {
+      send(asked.line, asked.question);
       input.current.focus();
     }}),
     h('form', {onSubmit: run},
-      h('label', {class: 'prompt', for: 'shell-line'}, `${target} (${role})>`),
+      h(Suggestions, {choices, active, onAccept: choice => type(choice.line, true)}),
+      h('label', {class: 'prompt', for: 'shell-line'}, h('span', {class: 'badge off'}, role), ' ', h('span', {id: 'shell-prompt'}, promptOf(connection))),
       h('input', {id: 'shell-line', ref: input, value: line, autocomplete: 'off', autocapitalize: 'off', spellcheck: false, disabled: !node,
-        onInput: e => setLine(e.target.value), onKeyDown: recall}),
-      h('button', {type: 'submit', disabled: busy || !node || asked !== null}, busy ? t('Running…') : t('Run'))));
+        role: 'combobox', 'aria-autocomplete': 'list', 'aria-controls': 'shell-suggestions', 'aria-expanded': choices.length > 0,
+        'aria-activedescendant': active >= 0 ? `suggestion-${active}` : undefined, 'aria-describedby': 'shell-syntax',
+        onInput: e => type(e.target.value, true), onKeyDown: onKey, onBlur: () => setCompleting(false)}),
+      h('button', {type: 'submit', class: 'primary', disabled: busy || !usable || asked !== null}, busy ? t('ui.running') : t('ui.run'))),
+    h(Syntax, {command: commandOf(commands, choices[active]?.line ?? line)}));
 }

@@ -12,7 +12,7 @@ export function useSearch(id) {
   const [search, setSearch] = useState('');
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   return [
-    h('label', {class: 'grow'}, t('Search'), h('input', {id, type: 'search', value: search, onInput: e => setSearch(e.target.value)})),
+    h('label', {class: 'search'}, h('input', {id, type: 'search', placeholder: t('ui.search'), 'aria-label': t('ui.search'), value: search, onInput: e => setSearch(e.target.value)})),
     (...texts) => words.every(word => texts.join(' ').toLowerCase().includes(word)),
   ];
 }
@@ -21,13 +21,13 @@ export function useSearch(id) {
  * A column is {id, name, value, cell, kind}: value(row) is what it sorts by, cell(row) what it shows if that differs, and
  * kind its CSS class. Numbers sort largest first; a third click restores the given order.
  */
-export function Table({id, label, columns, rows, attributes = () => null, empty = t('Nothing matches.')}) {
+export function Table({id, label, columns, rows, attributes = () => null, empty = t('ui.nothing-matches')}) {
   const [{by, clicks}, setOrder] = useState({by: '', clicks: 0});
   const sorting = clicks > 0 && columns.find(column => column.id === by);
   const sign = Boolean(sorting?.kind?.startsWith('num')) === (clicks === 1) ? -1 : 1;
   const sorted = sorting ? [...rows].sort((a, b) => sign * compare(sorting.value(a), sorting.value(b))) : rows;
   const head = column => h('th', {scope: 'col', class: column.kind, 'aria-sort': column !== sorting ? undefined : sign > 0 ? 'ascending' : 'descending'},
-    column.value && h('button', {'data-sort': column.id, onClick: () => setOrder({by: column.id, clicks: by === column.id ? (clicks + 1) % 3 : 1})}, column.name));
+    !column.value ? h('span', {class: 'unseen'}, t('ui.actions')) : h('button', {'data-sort': column.id, onClick: () => setOrder({by: column.id, clicks: by === column.id ? (clicks + 1) % 3 : 1})}, column.name));
   if (rows.length === 0) return h('p', {class: 'hint', id}, empty);
   return h('div', {class: 'scroll'},
     h('table', {id, class: 'listing', 'aria-label': label},

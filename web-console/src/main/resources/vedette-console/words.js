@@ -5,7 +5,7 @@ const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
 /** 1536 -> "1.5 KiB"; negative means unknown. */
 export function bytes(n) {
-  if (n < 0 || n === undefined) return '–';
+  if (!(n >= 0)) return '–';
   let unit = 0;
   let value = n;
   while (value >= 1024 && unit < UNITS.length - 1) {
@@ -15,21 +15,24 @@ export function bytes(n) {
   return `${unit === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)} ${UNITS[unit]}`;
 }
 
-const NUMBER = new Intl.NumberFormat('en-US');
+const NUMBER = new Intl.NumberFormat('en-US', {maximumFractionDigits: 1});
 
 /** 1234567 -> "1,234,567". */
-export const count = n => (n < 0 || n === undefined ? '–' : NUMBER.format(n));
+export const count = n => (n >= 0 ? NUMBER.format(n) : '–');
+
+/** 97.25 -> "97.3%". */
+export const percentage = n => (n >= 0 ? `${Number(n.toFixed(1))}%` : '–');
 
 /** 65000 ms -> "1 min 5 s". */
 export function ago(millis) {
   const s = Math.max(0, Math.floor(millis / 1000));
-  if (s < 60) return t('{s} s', {s});
-  if (s < 3600) return t('{m} min {s} s', {m: Math.floor(s / 60), s: s % 60});
-  return t('{h} h {m} min', {h: Math.floor(s / 3600), m: Math.floor((s % 3600) / 60)});
+  if (s < 60) return t('ui.s-s', {s});
+  if (s < 3600) return t('ui.m-min-s-s', {m: Math.floor(s / 60), s: s % 60});
+  return t('ui.h-h-m-min', {h: Math.floor(s / 3600), m: Math.floor((s % 3600) / 60)});
 }
 
 /** 1234 ms -> "1.23 s". */
-export const seconds = millis => t('{s} s', {s: (Math.max(0, millis) / 1000).toFixed(millis < 10000 ? 2 : 1)});
+export const seconds = millis => t('ui.s-s', {s: (Math.max(0, millis) / 1000).toFixed(millis < 10000 ? 2 : 1)});
 
 /** How far a replica is behind: "3.7 MiB · 12 s". */
 export const lag = node => (node.lagSeconds < 0 ? bytes(node.lagBytes) : `${bytes(node.lagBytes)} · ${ago(node.lagSeconds * 1000)}`);
@@ -51,10 +54,13 @@ const DAY = new Intl.DateTimeFormat(language === 'zh' ? 'zh-CN' : 'en-GB', {mont
 export const moment = millis => `${DAY.format(millis)} ${clock(millis)}`;
 
 /** Worst first. */
-export const LEVELS = ['alert', 'warn', 'info', 'ok'];
+export const LEVELS = ['alert', 'warn', 'unknown', 'info', 'ok'];
 
-export const USER_ROLE = {viewer: t('viewer'), operator: t('operator'), administrator: t('administrator')};
+// Based on Okabe and Ito's colours for colour-blind readers, and visible in both themes.
+export const SERIES_COLOURS = ['#4f7ff0', '#e69f00', '#009e73', '#cc79a7', '#56b4e9'];
 
-export const ROLE = {master: t('Master'), replica: t('Replica'), sentinel: t('Sentinel'), unknown: t('Unknown')};
+export const USER_ROLE = {viewer: t('ui.viewer'), operator: t('ui.operator'), administrator: t('ui.administrator')};
 
-export const LINK = {up: t('up'), sync: t('copying data'), down: t('down')};
+export const ROLE = {master: t('ui.master'), replica: t('ui.replica'), sentinel: t('ui.sentinel'), unknown: t('ui.unknown')};
+
+export const LINK = {up: t('ui.up'), sync: t('ui.full-sync'), down: t('ui.down-lower')};

@@ -1,9 +1,13 @@
 // The keys and longer prefixes under a prefix, beside the value of the chosen key.
+import {post} from '../api.js';
 import {t} from '../i18n.js';
+import {icon} from '../icons.js';
 import {bytes, count} from '../words.js';
+import {bulkDelete} from './bulk-delete.js';
 import {edit} from './edit.js';
+import {ExportButtons} from './export.js';
 import {keysHref} from './family.js';
-import {badge, data, hint, memo, panel, scanStatus, sent, table, timeToLive} from './parts.js';
+import {badge, data, hint, memo, panel, scanStatus, sent, table, timeToLive, typeBadge} from './parts.js';
 import {useScan} from './requests.js';
 import {Value} from './value.js';
 
@@ -11,6 +15,7 @@ const {h} = window.preact;
 const {useState} = window.preactHooks;
 
 const ROWS_PER_SCAN = 200;
+const EXPORTED_KEYS_MAX = 100_000;
 const ORDER = new Intl.Collator('en', {numeric: true});
 
 const start = () => ({keys: new Map(), prefixes: new Map(), pauseAt: ROWS_PER_SCAN});
@@ -27,8 +32,10 @@ function add(found, step) {
 const sorted = map => [...map].sort(([a], [b]) => ORDER.compare(a, b));
 
 export const Browse = memo(({id, reader, master, name, ...place}) => {
-  const {db, prefix, separator} = place;
-  const scan = useScan('api/keys/browse', [{node: reader, db, prefix, separator}], start, add);
+  const {db, prefix, separator, match, type} = place;
+  // A replica may not have applied a bulk delete yet.
+  const [purged, setPurged] = useState(false);
+  const scan = useScan('api/keys/browse', [{node: purged ? master : reader, db, prefix, separator, match, type}], start, add);
   const [lastEdit, setLastEdit] = useState();
   const [, redraw] = useState();
   const {keys, prefixes} = scan.result;
@@ -44,8 +51,28 @@ export const Browse = memo(({id, reader, master, name, ...place}) => {
   /** Keeps the list in step with the open key, without another scan. */
   function onRead(facts) {
     if (!facts) keys.delete(name);
-    else if (name.startsWith(prefix) && !name.includes(separator || ':', prefix.length)) keys.set(name, {...facts, rows: undefined});
+    else if (keys.has(name) || (!match && !type && name.startsWith(prefix) && !name.includes(separator || ':', prefix.length))) keys.set(name, {...facts, rows: undefined});
     redraw({});
+  }
+
+  async function purge() {
+    if (!await bulkDelete({node: master, db, prefix, match, type})) return;
+    setPurged(true);
+    scan.restart();
+    location.hash = keysHref(id, place);
+  }
+
+  /** Every key that passes the filters, including those under longer prefixes. */
+  async function allKeys(signal) {
+    const all = new Map();
+    let cursor = '';
+    do {
+      const step = await post('api/keys/browse', {node: reader, db, prefix, match: match || '*', type, cursor}, signal);
+      step.keys.forEach(row => all.set(row.key, {key: row.key, type: row.type, ttlMillis: row.ttl, bytes: row.bytes}));
+      if (all.size > EXPORTED_KEYS_MAX) throw new Error(t('ui.more-than-n-keys', {n: count(EXPORTED_KEYS_MAX)}));
+      cursor = step.next;
+    } while (cursor);
+    return sorted(all).map(([, row]) => row);
   }
 
   const rows = [...sorted(prefixes).map(([longer, size]) => ({longer, size})), ...sorted(keys).map(([, row]) => row)];
@@ -53,21 +80,23 @@ export const Browse = memo(({id, reader, master, name, ...place}) => {
   const edited = lastEdit?.key === name;
   return h('div', {class: 'halves browse'},
     panel('key-list', '',
-      h('div', {class: 'controls'},
-        scanStatus(scan, scan.complete ? t('Keys: {keys}', {keys: found}) : t('Keys so far: {keys}', {keys: found})),
-        h('button', {id: 'new-key', onClick: () => change({action: 'create', key: prefix, type: 'string'})}, `${t('New key')}…`)),
+      h('div', {class: 'controls toolbar'},
+        h('button', {id: 'new-key', onClick: () => change({action: 'create', key: prefix, type: type || 'string'})}, icon('add'), t('ui.new-key')),
+        h(ExportButtons, {name: 'keys', rows: allKeys}),
+        h('button', {id: 'delete-matching', class: 'danger last', onClick: purge}, icon('remove'), `${t('ui.delete-matching')}…`)),
+      scanStatus(scan, scan.complete ? t('ui.n-keys', {n: found}) : t('ui.keys-so-far-keys', {keys: found})),
       h('div', {class: 'tall'}, table('key-rows', rows, [
-        [t('Key'), row => (row.longer
-          ? [h('a', {class: 'prefix', href: keysHref(id, {...place, prefix: row.longer})}, data(row.longer)),
+        [t('ui.key'), row => (row.longer
+          ? [h('a', {class: 'prefix', href: keysHref(id, {...place, prefix: row.longer})}, icon('folder'), data(row.longer)),
             ' ', badge('off', `${count(row.size)}${scan.complete ? '' : '+'}`)]
           : h('a', {href: keysHref(id, {...place, key: row.key}), 'aria-current': row.key === name || undefined}, data(row.key))), 'lead'],
-        [t('Type'), row => row.type, 'num'],
+        [t('ui.type'), row => row.type && typeBadge(row.type), 'num'],
         ['TTL', row => row.ttl >= 0 && timeToLive(row.ttl), 'num'],
-        [t('Memory'), row => (row.longer ? h('a', {href: keysHref(id, {...place, view: 'usage', prefix: row.longer})}, t('measure')) : bytes(row.bytes)), 'num'],
-      ], scan.complete ? t('No keys.') : '…'))),
+        [t('ui.memory'), row => (row.longer ? h('a', {href: keysHref(id, {...place, view: 'usage', prefix: row.longer})}, t('ui.analyze')) : bytes(row.bytes)), 'num'],
+      ], scan.complete ? t('ui.no-keys') : t('ui.scanning')))),
     h('section', {class: name === null ? 'panel' : 'panel open', id: 'value'},
-      name === null ? hint(t('Choose a key to see its value.'))
+      name === null ? h('div', {class: 'placeholder'}, icon('keys'), hint(t('ui.select-key-see-value')))
         // A replica may not have an edit yet, so its result is read from the master.
-        : h(Value, {key: name, name, db, node: edited ? master : reader, version: lastEdit, change, onRead}),
+        : h(Value, {key: name, name, db, master, node: edited ? master : reader, version: lastEdit, change, onRead}),
       edited && sent(lastEdit)));
 });

@@ -10,7 +10,7 @@ import {useAction, useAnswer} from './requests.js';
 const {h} = window.preact;
 const {useState} = window.preactHooks;
 
-const FLAGS = {S: t('replica'), M: t('master'), P: t('subscriber'), O: 'MONITOR', b: t('blocked'), x: 'MULTI'};
+const FLAGS = {S: t('ui.replica-lower'), M: t('ui.master-lower'), P: t('ui.subscriber'), O: 'MONITOR', b: t('ui.blocked'), x: 'MULTI'};
 
 export const Clients = memo(({id}) => {
   const [typed, setTyped] = useState('');
@@ -21,34 +21,34 @@ export const Clients = memo(({id}) => {
 
   async function kill(client) {
     const agreed = await confirm({
-      title: t('Disconnect {client} from {node}?', {client: client.name || client.addr, node: id}),
-      text: /[SM]/.test(client.flags) && t('This is a replication link. The replica will reconnect and may need a full copy.'),
+      title: t('ui.disconnect-client-from-node', {client: client.name || client.addr, node: id}),
+      text: /[SM]/.test(client.flags) && t('ui.replication-link-replica-will'),
       commands: [`CLIENT KILL ID ${client.id} ADDR ${client.addr}`],
-      action: t('Kill'),
+      action: t('ui.kill'),
     });
     if (agreed) killing.run(() => post('api/node/clients/kill', {node: id, id: client.id, addr: client.addr}).finally(list.reload));
   }
 
   return panel('clients', '',
     form(() => (typed === filter ? list.reload() : setFilter(typed)), {},
-      input(t('Search'), typed, setTyped, {type: 'search', placeholder: t('address, name, command')}),
-      select(t('Sort by'), sort, setSort, [['tot-mem', t('Memory')], ['idle', t('Idle')], ['age', t('Age')]]),
-      h('button', null, typed === filter ? t('Refresh') : t('Search'))),
+      input(t('ui.search'), typed, setTyped, {type: 'search', placeholder: t('ui.address-name-command')}),
+      select(t('ui.sort-by'), sort, setSort, [['tot-mem', t('ui.memory')], ['idle', t('ui.idle')], ['age', t('ui.age')]]),
+      h('button', null, typed === filter ? t('ui.refresh') : t('ui.search'))),
     problem(killing.error), sent(killing.answer),
     pending(list) || [
       table('client-list', list.answer.clients, [
-        [t('Client'), c => [data(c.addr), ' ', [...c.flags].map(flag => FLAGS[flag] && badge('off', FLAGS[flag])),
+        [t('ui.client'), c => [data(c.addr), ' ', [...c.flags].map(flag => FLAGS[flag] && badge('off', FLAGS[flag])),
           h('div', null, c.name && data(c.name), ' ', c['lib-name'] && data(c['lib-name']))], 'lead'],
-        [t('User'), c => c.user && data(c.user)],
-        [t('Last command'), c => data(c.cmd)],
-        [t('Database'), c => count(c.db), 'num'],
-        [t('Age'), c => ago(1000 * c.age), 'num'],
-        [t('Idle'), c => ago(1000 * c.idle), 'num'],
-        [t('Memory'), c => bytes(c['tot-mem']), 'num'],
-        [t('Unsent'), c => bytes(c.omem), 'num'],
-        may('operator') && ['', c => h('button', {'data-kill': c.id, 'aria-label': `${t('Kill')} ${c.addr}`, onClick: () => kill(c)}, t('Kill')), 'num'],
-      ], t('Nothing matches.')),
+        [t('ui.user'), c => c.user && data(c.user)],
+        [t('ui.last-command'), c => data(c.cmd)],
+        [t('ui.database'), c => count(c.db), 'num'],
+        [t('ui.age'), c => ago(1000 * c.age), 'num'],
+        [t('ui.idle'), c => ago(1000 * c.idle), 'num'],
+        [t('ui.memory'), c => bytes(c['tot-mem']), 'num'],
+        [t('ui.output-buffer'), c => bytes(c.omem), 'num'],
+        may('operator') && ['', c => h('button', {class: 'danger', 'data-kill': c.id, 'aria-label': `${t('ui.kill')} ${c.addr}`, onClick: () => kill(c)}, t('ui.kill')), 'num'],
+      ], t('ui.nothing-matches')),
       list.answer.total > list.answer.clients.length
-        && hint(t('{shown} of {all} are shown.', {shown: count(list.answer.clients.length), all: count(list.answer.total)})),
+        && hint(t('ui.shown-all-shown', {shown: count(list.answer.clients.length), all: count(list.answer.total)})),
     ]);
 });

@@ -8,10 +8,10 @@ const {h} = window.preact;
 const {useState} = window.preactHooks;
 
 const SELECTIONS = {
-  different: [t('All differences'), setting => setting.drift || setting.changed],
-  drift: [t('Differs from siblings'), setting => setting.drift],
-  changed: [t('Differs from the default'), setting => setting.changed],
-  all: [t('All settings'), () => true],
+  different: [t('ui.all-differences'), setting => setting.drift || setting.changed],
+  drift: [t('ui.differs-from-peers'), setting => setting.drift],
+  changed: [t('ui.differs-from-default'), setting => setting.changed],
+  all: [t('ui.all-settings'), () => true],
 };
 
 const siblings = setting => Object.entries(setting.siblings).map(([id, value]) =>
@@ -32,16 +32,16 @@ export const Configuration = memo(({id}) => {
   };
   return panel('config', '',
     h('div', {class: 'controls'},
-      input(t('Search'), search, find, {type: 'search'}),
-      select(t('Show'), selection, setSelection,
-        Object.entries(SELECTIONS).map(([value, [name, wanted]]) => [value, `${name} (${settings.filter(wanted).length})`])),
+      input(t('ui.search'), search, find, {type: 'search'}),
+      select(t('ui.show'), selection, setSelection,
+        Object.entries(SELECTIONS).map(([value, [name, wanted]]) => [value, config.answer ? `${name} (${settings.filter(wanted).length})` : name])),
       refresh(config)),
-    unreached.length > 0 && h('p', {class: 'notice'}, t('Could not compare with {nodes}.', {nodes: unreached.join(', ')})),
+    unreached.length > 0 && h('p', {class: 'notice'}, t('ui.could-not-compare-with', {nodes: unreached.join(', ')})),
     pending(config) || table('settings', shown, [
-      [t('Setting'), s => [data(s.name), ' ', s.drift && badge('warn', t('differs'))], 'lead setting'],
-      [t('Value'), s => h(s.changed ? 'b' : 'span', null, data(s.value))],
-      [t('Default'), s => (s.default === null ? '–' : data(s.default)), 'address'],
-      compared.length > 0 && [t('Siblings that differ'), siblings],
-    ], t('Nothing matches.')),
-    hint(t('Defaults are those of Vedette and Redis 7.0. Passwords are compared, but never shown.')));
+      [t('ui.setting'), s => [data(s.name), ' ', s.drift && badge('warn', t('ui.differs'))], 'lead setting'],
+      [t('ui.value'), s => h(s.changed ? 'b' : 'span', null, data(s.value))],
+      [t('ui.default'), s => (s.default === null ? '–' : data(s.default)), 'address'],
+      compared.length > 0 && [t('ui.peers-that-differ'), siblings],
+    ], t('ui.nothing-matches')),
+    hint(t('ui.defaults-those-vedette-redis')));
 });

@@ -14,16 +14,16 @@ export const SlowLog = memo(({id}) => {
   const threshold = log.answer?.thresholdMicros;
   return panel('slowlog', '',
     h('div', {class: 'controls'},
-      h('span', {class: 'hint grow'}, threshold && (threshold < 0 ? t('The slow log is off (slowlog-log-slower-than).')
-        : t('Commands that took {time} or longer.', {time: micros(Number(threshold))}))),
-      select(t('Sort by'), sort, setSort, [['id', t('Time')], ['micros', t('Duration')]]),
+      h('span', {class: 'hint grow'}, threshold && (threshold < 0 ? t('ui.slow-log-off-slowlog')
+        : t('ui.commands-took-time-or', {time: micros(Number(threshold))}))),
+      select(t('ui.sort-by'), sort, setSort, [['id', t('ui.time')], ['micros', t('ui.duration')]]),
       refresh(log)),
     pending(log) || table('slow-list', log.answer.entries.toSorted((a, b) => b[sort] - a[sort]), [
-      [t('Command'), entry => data(entry.command), 'lead'],
-      [t('Client'), entry => data(`${entry.addr} ${entry.name}`), 'address'],
-      [t('Duration'), entry => micros(entry.micros), 'num'],
-      [t('Time'), entry => moment(entry.at), 'num'],
-    ], t('No slow commands.')));
+      [t('ui.command'), entry => data(entry.command), 'lead'],
+      [t('ui.client'), entry => data(`${entry.addr} ${entry.name}`), 'address'],
+      [t('ui.duration'), entry => micros(entry.micros), 'num'],
+      [t('ui.time'), entry => moment(entry.at), 'num'],
+    ], t('ui.no-slow-commands')));
 });
 
 function commandTimes(info) {
@@ -33,29 +33,29 @@ function commandTimes(info) {
   }).sort((a, b) => b.usec - a.usec);
   const total = commands.reduce((sum, command) => sum + command.usec, 0);
   return table('command-times', commands, [
-    [t('Command'), c => data(c.name), 'lead'],
-    [t('Calls'), c => count(c.calls), 'num'],
-    [t('Mean'), c => micros(c.usec_per_call), 'num'],
+    [t('ui.command'), c => data(c.name), 'lead'],
+    [t('ui.calls'), c => count(c.calls), 'num'],
+    [t('ui.mean'), c => micros(c.usec_per_call), 'num'],
     ...['p50', 'p99', 'p99.9'].map(p => [p, c => micros(c[p]), 'num']),
-    [t('Share'), c => share(c.usec / total), 'num'],
-  ], t('No commands yet.'));
+    [t('ui.share'), c => share(c.usec / total), 'num'],
+  ], t('ui.no-commands-yet'));
 }
 
 export function Latency({id, state}) {
   const latency = useAnswer('api/node/latency', {node: id});
   return [
     panel('latency', '',
-      h('div', {class: 'controls'}, h('h2', {class: 'grow'}, t('Latency spikes')), refresh(latency)),
+      h('div', {class: 'controls'}, h('h2', {class: 'grow'}, t('ui.latency-spikes')), refresh(latency)),
       pending(latency) || [
-        hint(t('A PING from the console took {time}.', {time: micros(latency.answer.pingMicros)})),
+        hint(t('ui.ping-from-console-took', {time: micros(latency.answer.pingMicros)})),
         table('spikes', latency.answer.events, [
-          [t('Event'), e => data(e.event), 'lead'],
-          [t('Latest'), e => micros(1000 * e.latestMillis), 'num'],
-          [t('Worst'), e => micros(1000 * e.maxMillis), 'num'],
-          [t('Time'), e => moment(e.at), 'num'],
+          [t('ui.event'), e => data(e.event), 'lead'],
+          [t('ui.latest'), e => micros(1000 * e.latestMillis), 'num'],
+          [t('ui.max'), e => micros(1000 * e.maxMillis), 'num'],
+          [t('ui.time'), e => moment(e.at), 'num'],
         ], latency.answer.thresholdMillis === '0'
-          ? t('The latency monitor is off. CONFIG SET latency-monitor-threshold 100 records spikes of 100 ms and more.') : t('No spikes.')),
+          ? t('ui.latency-monitor-off-config') : t('ui.no-spikes')),
       ]),
-    panel('commands', t('Time by command'), commandTimes(infoOf(state, id))),
+    panel('commands', t('ui.time-by-command'), commandTimes(infoOf(state, id))),
   ];
 }

@@ -10,37 +10,40 @@ const {useState} = window.preactHooks;
 
 /** What the name and the value of a row are called; `named` if the user chooses the name. */
 export const TYPES = {
-  string: {name: t('Byte offset'), value: t('Value')},
-  hash: {name: t('Field'), value: t('Value'), named: true},
-  list: {name: t('Index'), value: t('Value')},
-  set: {name: t('Member'), named: true},
-  zset: {name: t('Member'), value: t('Score'), named: true},
-  stream: {name: 'ID', value: t('Fields')},
+  string: {name: t('ui.byte-offset'), value: t('ui.value')},
+  hash: {name: t('ui.field'), value: t('ui.value'), named: true},
+  list: {name: t('ui.index'), value: t('ui.value')},
+  set: {name: t('ui.member'), named: true},
+  zset: {name: t('ui.member'), value: t('ui.score'), named: true},
+  stream: {name: 'ID', value: t('ui.fields')},
 };
 
 const TITLES = {
-  create: t('New key'), add: t('Add'), replace: t('Edit'), remove: t('Remove'), expire: t('Time to live'), rename: t('Rename'), delete: t('Delete'),
+  create: t('ui.new-key'), add: t('ui.add'), replace: t('ui.edit'), remove: t('ui.remove'), expire: t('ui.time-to-live'),
+  'expire-field': t('ui.time-live-field'), rename: t('ui.rename'), delete: t('ui.delete'),
 };
 
 function fields(draft, set) {
   const labels = TYPES[draft.type];
   const line = (label, name, more) => input(label, draft[name], set(name), {id: `edit-${name}`, ...more});
   const value = label => (draft.type === 'zset' ? line(label, 'value', {required: true}) : h('label', null, label, h('textarea', {
-    id: 'edit-value', rows: 8, spellcheck: false, value: draft.value, placeholder: draft.type === 'stream' ? t('name = value') : '',
+    id: 'edit-value', rows: 8, spellcheck: false, value: draft.value, placeholder: draft.type === 'stream' ? t('ui.name-value') : '',
     onInput: e => set('value')(e.target.value),
   })));
-  const escapes = hint(t('Write any byte as {escape}.', {escape: '\\xHH'}));
+  const escapes = hint(t('ui.write-any-byte-as', {escape: '\\xHH'}));
   const element = () => [labels.named && line(labels.name, 'name'), labels.value && value(labels.value), escapes];
   const which = () => (draft.type !== 'string' || draft.name !== '0') && h('p', {class: 'clamp'}, `${labels.name}: `, data(draft.name));
+  const seconds = () => line(t('ui.seconds-empty-for-no'), 'seconds', {type: 'number', min: 1});
   switch (draft.action) {
-    case 'create': return [line(t('Key'), 'key', {required: true}),
-      select(t('Type'), draft.type, set('type'), Object.keys(TYPES).map(type => [type, type]), 'edit-type'), element()];
+    case 'create': return [line(t('ui.key'), 'key', {required: true}),
+      select(t('ui.type'), draft.type, set('type'), Object.keys(TYPES).map(type => [type, type]), 'edit-type'), element()];
     case 'add': return element();
     case 'replace': return [which(), value(labels.value ?? labels.name), escapes];
     case 'remove': return which();
-    case 'expire': return line(t('Seconds; empty for no expiry'), 'seconds', {type: 'number', min: 1});
-    case 'rename': return line(t('New name'), 'name', {required: true});
-    default: return h('p', null, t('The key and its whole value are deleted. This cannot be undone.'));
+    case 'expire': return seconds();
+    case 'expire-field': return [which(), seconds()];
+    case 'rename': return line(t('ui.new-name'), 'name', {required: true});
+    default: return h('p', null, t('ui.key-whole-value-deleted'));
   }
 }
 
@@ -54,13 +57,13 @@ function Edit({request, close}) {
     close({sent, at: Date.now(), key: draft.action === 'delete' ? null : key});
   });
   return form(save, {class: 'operating'},
-    draft.action !== 'create' && h('p', {class: 'clamp'}, `${t('Key')}: `, data(draft.key)),
+    draft.action !== 'create' && h('p', {class: 'clamp'}, `${t('ui.key')}: `, data(draft.key)),
     fields(draft, name => text => setDraft(before => ({...before, [name]: text}))),
-    hint(t('Goes to the master {node}, database {db}.', {node: draft.node, db: draft.db || 0})),
+    hint(t('ui.applies-database-db-on', {node: draft.node, db: draft.db || 0})),
     problem(saving.error),
     h('div', {class: 'buttons'},
-      h('button', {type: 'button', id: 'edit-cancel', autofocus: destroys, onClick: () => close()}, t('Cancel')),
-      h('button', {id: 'edit-save', class: destroys ? 'harm' : ''}, destroys ? TITLES[draft.action] : t('Save'))));
+      h('button', {type: 'button', id: 'edit-cancel', autofocus: destroys, onClick: () => close()}, t('ui.cancel')),
+      h('button', {id: 'edit-save', class: destroys ? 'harm' : 'primary'}, destroys ? TITLES[draft.action] : t('ui.save'))));
 }
 
 /** Resolves to the command sent and the key's name afterwards (null if deleted); to undefined if cancelled. */

@@ -26,6 +26,8 @@ export function useReader(state, id) {
   const fit = serversOf(state, family)
     .filter(n => n.role === 'replica' && n.link === 'up' && !n.silent && n.via !== 'mention' && n.lagSeconds <= LAG_SECONDS_MAX)
     .map(n => n.id)
+    // In cluster mode a replica redirects reads to its master.
+    .filter(replica => infoOf(state, replica).cluster_enabled !== '1')
     .filter(replica => replica === id || infoOf(state, replica).replica_announced !== '0');
   if (!fit.includes(chosen.current)) chosen.current = fit[0] ?? family?.master ?? id;
   return chosen.current;

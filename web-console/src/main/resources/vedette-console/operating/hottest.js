@@ -14,18 +14,18 @@ export function Hottest({id, master, place}) {
   const {answer, busy, error, run} = useAction();
   const sample = () => run(signal => post('api/keys/hottest', {node: master, db: place.db, prefix: place.prefix, seconds}, signal));
   return panel('hottest', '',
-    hint(t('Counts keys in MONITOR at the master {node}, because a replica does not see its reads. A busy server is slower meanwhile.', {node: master})),
+    hint(t('ui.counts-key-accesses-with', {node: master})),
     form(sample, {},
-      input(t('Seconds'), seconds, setSeconds, {type: 'number', min: 1, max: 60, required: true}),
-      h('button', {id: 'sample'}, t('Take a sample')),
-      h('span', {class: 'hint', role: 'status'}, busy && t('Listening…'),
-        answer && t('{commands} commands in {time}.', {commands: count(answer.commands), time: duration(answer.millis)}),
-        answer?.end === 'closed' && ` ${t('The connection was closed.')}`)),
+      input(t('ui.seconds'), seconds, setSeconds, {type: 'number', min: 1, max: 60, required: true}),
+      h('button', {id: 'sample'}, t('ui.take-a-sample')),
+      h('span', {class: 'hint', role: 'status'}, busy && t('ui.listening'),
+        answer && t('ui.commands-commands-in-time', {commands: count(answer.commands), time: duration(answer.millis)}),
+        answer?.end === 'closed' && ` ${t('ui.connection-closed')}`)),
     problem(error),
     answer && table('hot-keys', answer.keys, [
-      [t('Key'), row => h('a', {href: keysHref(id, {...place, view: '', key: row.key})}, data(row.key)), 'lead'],
-      [t('Reads'), row => count(row.uses - row.writes), 'num'],
-      [t('Writes'), row => count(row.writes), 'num'],
-      [t('Per second'), row => count(Math.round(10000 * row.uses / answer.millis) / 10), 'num'],
-    ], t('No key was used in that time.')));
+      [t('ui.key'), row => h('a', {href: keysHref(id, {...place, view: '', key: row.key})}, data(row.key)), 'lead'],
+      [t('ui.reads'), row => count(row.uses - row.writes), 'num'],
+      [t('ui.writes'), row => count(row.writes), 'num'],
+      [t('ui.per-second'), row => count(Math.round(10000 * row.uses / answer.millis) / 10), 'num'],
+    ], t('ui.no-key-used-in')));
 }

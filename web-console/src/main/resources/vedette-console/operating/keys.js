@@ -3,6 +3,7 @@ import {t} from '../i18n.js';
 import {go} from '../route.js';
 import {count} from '../words.js';
 import {Browse} from './browse.js';
+import {TYPES} from './edit.js';
 import {databasesOf, familyOf, keysHref, serversOf, useReader} from './family.js';
 import {Hottest} from './hottest.js';
 import {NoNode} from './node.js';
@@ -13,33 +14,39 @@ import {Usage} from './usage.js';
 const {h} = window.preact;
 const {useLayoutEffect, useState} = window.preactHooks;
 
-const VIEWS = [['', t('Browse')], ['usage', t('Largest')], ['hottest', t('Hottest')], ['traffic', t('MONITOR and pub/sub')]];
+const VIEWS = [['', t('ui.browse')], ['usage', t('ui.largest')], ['hottest', t('ui.hottest')], ['traffic', t('ui.monitor-pub-sub')]];
 const DEFAULT_DATABASES = 16;
 
-function PrefixForm({place, move}) {
+function PrefixForm({place, move, filters}) {
+  const [match, setMatch] = useState();
   const [prefix, setPrefix] = useState();
   const [separator, setSeparator] = useState();
   useLayoutEffect(() => {
     setPrefix(place.prefix);
     setSeparator(place.separator);
-  }, [place.prefix, place.separator]);
-  return form(() => move({prefix, separator}), {},
-    input(t('Prefix'), prefix, setPrefix, {id: 'prefix', type: 'search', placeholder: t('the start of a key')}),
-    input(t('Separator'), separator, setSeparator, {size: 2, placeholder: ':'}),
-    h('button', null, t('Search')),
-    h('button', {type: 'button', id: 'open-key', onClick: () => move({view: '', key: prefix})}, t('Open as a key')));
+    setMatch(place.match);
+  }, [place.prefix, place.separator, place.match]);
+  return form(() => move({prefix, separator, match}), {},
+    input(t('ui.prefix'), prefix, setPrefix, {id: 'prefix', type: 'search', placeholder: t('ui.such-as-user')}),
+    filters && [
+      input(t('ui.pattern'), match, setMatch, {id: 'match', type: 'search', placeholder: t('ui.glob-such-as-cart')}),
+      select(t('ui.type'), place.type, type => move({prefix, separator, match, type}), [['', t('ui.all-types')], ...Object.keys(TYPES).map(type => [type, type])], 'type'),
+    ],
+    input(t('ui.separator'), separator, setSeparator, {size: 2, placeholder: ':'}),
+    h('button', {class: 'primary'}, t('ui.search')),
+    h('button', {type: 'button', id: 'open-key', onClick: () => move({view: '', key: prefix})}, t('ui.open-as-key')));
 }
 
 function breadcrumbs(id, place) {
   const separator = place.separator || ':';
   const parts = place.prefix.split(separator).map((part, i, all) => (i < all.length - 1 ? part + separator : part)).filter(Boolean);
-  return h('nav', {'aria-label': t('Prefix')},
-    h('a', {href: keysHref(id, {...place, prefix: ''})}, t('All keys')),
+  return h('nav', {class: 'breadcrumbs', 'aria-label': t('ui.prefix')},
+    h('a', {href: keysHref(id, {...place, prefix: ''})}, t('ui.all-keys')),
     parts.map((part, i) => [' › ', h('a', {href: keysHref(id, {...place, prefix: parts.slice(0, i + 1).join('')})}, data(part))]));
 }
 
 function Keys({state, id, family, query}) {
-  const place = Object.fromEntries(['db', 'prefix', 'separator', 'view', 'from'].map(name => [name, query.get(name) ?? '']));
+  const place = Object.fromEntries(['db', 'prefix', 'separator', 'view', 'from', 'match', 'type'].map(name => [name, query.get(name) ?? '']));
   const view = VIEWS.some(([known]) => known === place.view) ? place.view : '';
   const db = place.db || '0';
   const automatic = useReader(state, id);
@@ -51,15 +58,14 @@ function Keys({state, id, family, query}) {
     location.hash = keysHref(id, {...place, ...to});
   };
   return [
-    panel('keys-head', '',
-      h('div', {class: 'controls'},
-        h('h2', null, t('Keys')),
-        select(t('Family'), master, other => go('keys', other), state.families.map(f => [f.master, f.name])),
-        view !== 'traffic' && select(t('Database'), db, other => move({db: other}), [...sizes].map(([n, keys]) => [n, keys ? `db${n} (${count(keys)})` : `db${n}`]), 'database'),
-        ['', 'usage'].includes(view)
-          && select(t('Read from'), reader, from => move({from, key: query.get('key')}), serversOf(state, family).map(n => [n.id, nodeName(n)]), 'reader')),
-      view !== 'traffic' && [h(PrefixForm, {place, move}), place.prefix && breadcrumbs(id, place)],
-      tabs(t('Keys'), view, VIEWS.map(([each, name]) => [each, name, keysHref(id, {...place, view: each})]))),
+    h('div', {class: 'pagehead controls', id: 'keys-head'},
+      h('h1', {class: 'grow'}, t('ui.keys')),
+      select(t('ui.replication-group'), master, other => go('keys', other), state.families.map(f => [f.master, f.name])),
+      view !== 'traffic' && select(t('ui.database'), db, other => move({db: other}), [...sizes].map(([n, keys]) => [n, keys ? `db${n} (${count(keys)})` : `db${n}`]), 'database'),
+      ['', 'usage'].includes(view)
+        && select(t('ui.read-from'), reader, from => move({from, key: query.get('key')}), serversOf(state, family).map(n => [n.id, nodeName(n)]), 'reader')),
+    tabs(t('ui.keys'), view, VIEWS.map(([each, name]) => [each, name, keysHref(id, {...place, view: each, match: '', type: ''})])),
+    view !== 'traffic' && panel('key-filters', '', h(PrefixForm, {place, move, filters: view === ''}), place.prefix && breadcrumbs(id, place)),
     view === '' && h(Browse, {key: db, id, reader, master, name: query.get('key'), ...place}),
     view === 'usage' && h(Usage, {id, reader, place, databases: [{db, keys: sizes.get(db)}]}),
     view === 'hottest' && h(Hottest, {key: `${master} ${db} ${place.prefix}`, id, master, place}),

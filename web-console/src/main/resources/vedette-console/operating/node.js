@@ -1,5 +1,7 @@
 // The page of one node: #node/ID/TAB.
-import {t, told} from '../i18n.js';
+import {NodeCharts} from '../charts.js';
+import {t} from '../i18n.js';
+import {icon} from '../icons.js';
 import {Info} from '../info.js';
 import {go, href} from '../route.js';
 import {may} from '../session.js';
@@ -18,15 +20,16 @@ const {h} = window.preact;
 const {useEffect} = window.preactHooks;
 
 const TABS = [
+  {id: 'charts', name: t('ui.charts'), draw: (id, state, spanId) => h(NodeCharts, {id, spanId})},
   {id: 'info', name: 'INFO', sentinels: true, draw: (id, state) => h(Info, {state, chosen: id})},
-  {id: 'memory', name: t('Memory'), draw: (id, state) => h(Memory, {id, state})},
-  {id: 'clients', name: t('Clients'), sentinels: true, draw: id => h(Clients, {id})},
-  {id: 'slowlog', name: t('Slow log'), draw: id => h(SlowLog, {id})},
-  {id: 'latency', name: t('Latency'), draw: (id, state) => h(Latency, {id, state})},
-  {id: 'config', name: t('Configuration'), sentinels: true, draw: id => h(Configuration, {id})},
-  {id: 'persistence', name: t('Persistence'), draw: (id, state) => h(Persistence, {id, state})},
-  {id: 'traffic', name: t('Traffic'), role: 'operator', draw: id => h(Traffic, {id})},
-  {id: 'operate', name: t('Operate'), role: 'operator', draw: (id, state) => h(Operate, {id, state})},
+  {id: 'memory', name: t('ui.memory'), draw: (id, state) => h(Memory, {id, state})},
+  {id: 'clients', name: t('ui.clients'), sentinels: true, draw: id => h(Clients, {id})},
+  {id: 'slowlog', name: t('ui.slow-log'), draw: id => h(SlowLog, {id})},
+  {id: 'latency', name: t('ui.latency'), draw: (id, state) => h(Latency, {id, state})},
+  {id: 'config', name: t('ui.configuration'), sentinels: true, draw: id => h(Configuration, {id})},
+  {id: 'persistence', name: t('ui.persistence'), draw: (id, state) => h(Persistence, {id, state})},
+  {id: 'traffic', name: t('ui.traffic'), role: 'operator', draw: id => h(Traffic, {id})},
+  {id: 'operate', name: t('ui.operate'), role: 'operator', draw: (id, state) => h(Operate, {id, state})},
 ];
 
 const tabsOf = node => TABS.filter(tab => may(tab.role ?? 'viewer') && (tab.sentinels || node.role !== 'sentinel'));
@@ -38,42 +41,42 @@ export function NoNode({state, view, id}) {
     if (!id && first) location.replace(href(view, first));
   }, [id, first]);
   if (state.version < 0 || (!id && first)) return null;
-  return panel('no-node', id ? t('No node {node} is known.', {node: id}) : t('No node has reported yet.'),
-    hint(h('a', {href: href('overview')}, t('Back to the overview'))));
+  return panel('no-node', id ? t('ui.unknown-node-node', {node: id}) : t('ui.no-node-reported-yet'),
+    hint(h('a', {href: href('overview')}, t('ui.back-overview'))));
 }
 
 function summary(node, info, family) {
   const server = node.role !== 'sentinel';
   const limit = Number(info.maxmemory);
   return facts([
-    server && family?.guarded && [t('Family'), h('a', {href: href('overview', family.name)}, family.name)],
-    node.master && [t('Follows'), [h('a', {href: href('node', node.master)}, node.master), ` · ${LINK[node.link] ?? ''}`]],
-    node.master && [t('Lag'), bytes(node.lagBytes)],
-    server && [t('Memory'), limit > 0 ? `${bytes(node.memory)} / ${bytes(limit)}` : bytes(node.memory)],
-    server && [t('Keys'), may('operator') ? h('a', {href: href('keys', node.id)}, count(node.keys)) : count(node.keys)],
-    [t('Clients'), count(node.clients)],
-    [t('Commands per second'), count(node.ops)],
-    info.uptime_in_seconds && [t('Uptime'), ago(1000 * info.uptime_in_seconds)],
-    node.software && [t('Software'), node.software],
+    server && family?.guarded && [t('ui.replication-group'), h('a', {href: href('overview', family.name)}, family.name)],
+    node.master && [t('ui.master'), [h('a', {href: href('node', node.master)}, node.master), ` · ${LINK[node.link] ?? ''}`]],
+    node.master && [t('ui.lag'), bytes(node.lagBytes)],
+    server && [t('ui.memory'), limit > 0 ? `${bytes(node.memory)} / ${bytes(limit)}` : bytes(node.memory)],
+    server && [t('ui.keys'), may('operator') ? h('a', {href: href('keys', node.id)}, count(node.keys)) : count(node.keys)],
+    [t('ui.clients'), count(node.clients)],
+    [t('ui.operations-per-second'), count(node.ops)],
+    info.uptime_in_seconds && [t('ui.uptime'), ago(1000 * info.uptime_in_seconds)],
+    node.software && [t('ui.version'), node.software],
   ]);
 }
 
-export function NodePage({state, path: [id, asked]}) {
+export function NodePage({state, path: [id, asked, detail]}) {
   const node = state.nodes.get(id);
   if (!node) return h('div', {class: 'operating'}, h(NoNode, {state, view: 'node', id}));
   const info = infoOf(state, id);
-  const tab = tabsOf(node).find(candidate => candidate.id === (asked || 'info'));
+  const tab = tabsOf(node).find(candidate => !asked || candidate.id === asked);
   const open = other => go('node', other, tabsOf(state.nodes.get(other)).includes(tab) ? tab.id : undefined);
   return h('div', {class: 'operating'},
     panel('node-head', '',
       h('div', {class: 'controls'},
-        h('h2', {class: 'data'}, id),
-        h('span', {class: 'grow'}, badge('info', ROLE[node.role]), ' ', isTakenOut(info) && badge('warn', t('taken out'))),
-        select(t('Node'), id, open, [...state.nodes.values()].map(n => [n.id, nodeName(n)]), 'node-choice')),
-      node.silent && h('p', {class: 'failure'}, t('This node does not answer. Its figures are the last that it reported.'), ' ', told(node.problem)),
-      node.replacedBy && h('p', {class: 'notice'}, t('{node} has replaced it as the master.', {node: node.replacedBy})),
-      summary(node, info, familyOf(state, id)),
-      tabs(t('Node'), tab?.id, tabsOf(node).map(each => [each.id, each.name, href('node', id, each.id)]))),
-    h('div', {class: 'stack', key: id}, tab ? tab.draw(id, state)
-      : panel('no-tab', '', hint(t('This node has no such tab, or your role may not open it.')))));
+        h('h1', null, id),
+        h('span', {class: 'grow'}, h('span', {class: `role ${node.role}`}, icon(node.role), ROLE[node.role]), ' ', isTakenOut(info) && badge('warn', t('ui.excluded-from-failover'))),
+        select(t('ui.node'), id, open, [...state.nodes.values()].map(n => [n.id, nodeName(n)]), 'node-choice')),
+      node.silent && h('p', {class: 'failure'}, t('ui.node-unreachable-these-last'), ' ', node.problem),
+      node.replacedBy && h('p', {class: 'notice'}, t('ui.node-replaced-as-master', {node: node.replacedBy})),
+      summary(node, info, familyOf(state, id))),
+    tabs(t('ui.node'), tab?.id, tabsOf(node).map(each => [each.id, each.name, href('node', id, each.id)])),
+    h('div', {class: 'stack', key: id}, tab ? tab.draw(id, state, detail)
+      : panel('no-tab', '', hint(t('ui.node-no-such-tab')))));
 }

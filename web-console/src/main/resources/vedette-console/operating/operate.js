@@ -15,16 +15,16 @@ function Replicas({state, family}) {
   const replicas = serversOf(state, family).filter(n => n.id !== family.master).map(n => ({...n, info: infoOf(state, n.id)}));
   return [
     table('replica-list', replicas, [
-      [t('Replica'), r => [h('a', {href: href('node', r.id)}, data(r.id)), ' ', isTakenOut(r.info) && badge('warn', t('taken out'))], 'lead'],
-      [t('Link'), r => (r.silent ? badge('alert', t('silent')) : LINK[r.link] ?? '–')],
-      [t('Software'), r => r.software],
-      [t('Lag'), r => bytes(r.lagBytes), 'num'],
-      [t('Priority'), r => r.info.slave_priority ?? '–', 'num'],
+      [t('ui.replica'), r => [h('a', {href: href('node', r.id)}, data(r.id)), ' ', isTakenOut(r.info) && badge('warn', t('ui.excluded-from-failover'))], 'lead'],
+      [t('ui.link'), r => (r.silent ? badge('alert', t('ui.unreachable')) : LINK[r.link] ?? '–')],
+      [t('ui.version'), r => r.software],
+      [t('ui.lag'), r => bytes(r.lagBytes), 'num'],
+      [t('ui.priority'), r => r.info.slave_priority ?? '–', 'num'],
       ['', r => [operationButton('failover', r.id), ' ',
         isTakenOut(r.info) ? operationButton('put-back', r.id, {priority}) : operationButton('take-out', r.id)], 'num'],
-    ], t('This master has no replicas.')),
+    ], t('ui.master-no-replicas')),
     replicas.some(r => isTakenOut(r.info)) && h('div', {class: 'controls'},
-      input(t('Priority when put back'), priority, setPriority, {type: 'number', min: 1})),
+      input(t('ui.priority-when-included'), priority, setPriority, {type: 'number', min: 1})),
   ];
 }
 
@@ -34,19 +34,19 @@ export function Operate({id, state}) {
   const family = familyOf(state, id);
   const master = family?.master ?? id;
   return [
-    panel('replicas', t('Replicas of {node}', {node: master}),
-      hint(t('Each button first opens a rehearsal: the checks, what would happen, and the commands.')),
+    panel('replicas', t('ui.replicas-of-node', {node: master}),
+      hint(t('ui.each-button-first-opens')),
       h(Replicas, {state, family}),
       may('administrator') ? form(() => rehearse('add', master, {address}), {},
-        input(t('A running server'), address, setAddress, {id: 'new-replica', placeholder: 'host:port', required: true}),
-        h('button', null, `${OPERATIONS.add}…`)) : hint(t('An administrator can add a replica here.'))),
+        input(t('ui.standalone-server'), address, setAddress, {id: 'new-replica', placeholder: 'host:port', required: true}),
+        h('button', null, `${OPERATIONS.add}…`)) : hint(t('ui.administrator-can-add-replica'))),
     h('div', {class: 'halves'},
-      panel('writes', t('Writes at {node}', {node: master}),
+      panel('writes', t('ui.writes-on-node', {node: master}),
         form(() => rehearse('pause', master, {seconds}), {},
-          input(t('Seconds'), seconds, setSeconds, {id: 'pause-seconds', type: 'number', min: 1, max: 300, required: true}),
-          h('button', {'data-operation': 'pause'}, `${OPERATIONS.pause}…`),
+          input(t('ui.seconds'), seconds, setSeconds, {id: 'pause-seconds', type: 'number', min: 1, max: 300, required: true}),
+          h('button', {class: 'danger', 'data-operation': 'pause'}, `${OPERATIONS.pause}…`),
           operationButton('resume', master))),
-      panel('files', t('Files of {node}', {node: id}),
+      panel('files', t('ui.files-of-node', {node: id}),
         h('div', {class: 'controls'}, ['save', 'rewrite', 'rewrite-config'].map(operation => operationButton(operation, id))))),
   ];
 }

@@ -1,8 +1,9 @@
 // The pages for nodes, operations and keys.
+import {t} from '../i18n.js';
 import {KeysPage} from './keys.js';
 import {NodePage} from './node.js';
 
 export const PAGES = [
-  {id: 'node', name: 'Nodes', component: NodePage},
-  {id: 'keys', name: 'Keys', role: 'operator', component: KeysPage},
+  {id: 'node', name: t('ui.nodes'), component: NodePage},
+  {id: 'keys', name: t('ui.keys'), role: 'operator', component: KeysPage},
 ];

@@ -1,5 +1,6 @@
 // The building blocks that these pages share.
 import {t} from '../i18n.js';
+import {icon} from '../icons.js';
 import {ago, clock, ROLE} from '../words.js';
 
 const {Component, h} = window.preact;
@@ -16,25 +17,29 @@ export const memo = component => class extends Component {
 };
 
 /** Text from a node. The bdi keeps right-to-left text from reordering what stands around it. */
-export const data = text => (text === '' ? h('i', {class: 'hint'}, t('(empty)')) : h('bdi', {class: 'data'}, text));
+export const data = text => (text === '' ? h('i', {class: 'hint'}, t('ui.empty')) : h('bdi', {class: 'data'}, text));
 
 export const badge = (level, text) => h('span', {class: `badge ${level}`}, text);
+
+const TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream'];
+
+export const typeBadge = type => h('span', {class: `badge key-type ${TYPES.includes(type) ? type : 'off'}`}, type);
 
 export const hint = (...text) => h('p', {class: 'hint'}, ...text);
 
 export const problem = error => error && h('p', {class: 'failure', role: 'alert'}, error.message);
 
 /** What stands in for an answer that is not there. */
-export const pending = ({answer, error}) => problem(error) || (!answer && hint(t('Asking…')));
+export const pending = ({answer, error}) => problem(error) || (!answer && hint(t('ui.loading')));
 
-export const sent = answer => answer?.sent && h('p', {class: 'sent hint', role: 'status'}, t('Sent:'), ' ', data(answer.sent));
+export const sent = answer => answer?.sent && h('p', {class: 'sent hint', role: 'status'}, t('ui.sent-label'), ' ', data(answer.sent));
 
-export const refresh = ({reload}) => h('button', {type: 'button', class: 'refresh', onClick: reload}, t('Refresh'));
+export const refresh = ({reload}) => h('button', {type: 'button', class: 'refresh', onClick: reload}, icon('refresh'), t('ui.refresh'));
 
 export const nodeName = node => `${node.id} (${ROLE[node.role].toLowerCase()})`;
 
 /** Never rounds to none or to all. */
-export const percent = fraction => (fraction > 0 && fraction < 0.01 ? '< 1 %' : `${Math.floor(100 * fraction || 0)} %`);
+export const percent = fraction => (fraction > 0 && fraction < 0.01 ? '< 1%' : `${Math.floor(100 * fraction || 0)}%`);
 
 export const share = fraction => h('span', {class: 'share'},
   h('span', {'aria-hidden': 'true'}, h('span', {style: {width: `${Math.min(100, 100 * fraction || 0)}%`}})), percent(fraction));
@@ -45,7 +50,7 @@ export const timeToLive = millis => (millis < 0 ? '–' : ago(millis));
 
 export function micros(n) {
   if (!(n >= 0)) return '–';
-  if (n < 1000) return `${Math.round(n)} µs`;
+  if (n < 1000) return `${n < 10 ? Number(n.toFixed(1)) : Math.round(n)} µs`;
   return n < 1e6 ? `${(n / 1000).toFixed(1)} ms` : `${(n / 1e6).toFixed(2)} s`;
 }
 
@@ -76,15 +81,15 @@ export function table(id, rows, columns, empty) {
   if (rows.length === 0) return h('p', {class: 'hint', id}, empty);
   const shown = columns.filter(Boolean);
   return h('table', {class: 'rows', id},
-    h('thead', null, h('tr', null, shown.map(([heading, , kind]) => h('th', {scope: 'col', class: kind}, heading)))),
+    h('thead', null, h('tr', null, shown.map(([heading, , kind]) => h('th', {scope: 'col', class: kind}, heading || h('span', {class: 'unseen'}, t('ui.actions')))))),
     h('tbody', null, rows.map(row => h('tr', null, shown.map(([heading, cell, kind]) =>
       h('td', {class: kind, 'data-label': heading}, cell(row)))))));
 }
 
 /** The state of a useScan, and one button that pauses, resumes or repeats it. */
 export function scanStatus(scan, text) {
-  const [state, label, onClick] = scan.busy ? ['busy', t('Stop'), scan.pause]
-    : scan.complete ? ['complete', t('Refresh'), scan.restart] : ['paused', t('Scan on'), scan.resume];
+  const [state, label, onClick] = scan.busy ? ['busy', t('ui.stop'), scan.pause]
+    : scan.complete ? ['complete', t('ui.refresh'), scan.restart] : ['paused', t('ui.scan-more'), scan.resume];
   return [
     h('div', {class: 'controls scan', 'data-scan': state}, h('span', {class: 'hint grow'}, text), h('button', {onClick}, label)),
     problem(scan.error),

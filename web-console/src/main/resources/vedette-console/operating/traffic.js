@@ -1,6 +1,6 @@
 // MONITOR and pub/sub at one node, for a bounded time.
 import {post} from '../api.js';
-import {t, told} from '../i18n.js';
+import {localized, t} from '../i18n.js';
 import {fineClock} from '../words.js';
 import {data, form, hint, input, memo, panel, problem, sent} from './parts.js';
 import {useAction} from './requests.js';
@@ -9,12 +9,12 @@ const {h} = window.preact;
 const {useLayoutEffect, useRef, useState} = window.preactHooks;
 
 const REDRAW_MILLIS = 200;
-const ENDS = {time: t('The time is up.'), full: t('Stopped early: the limit was reached.'), closed: t('The connection was closed.')};
+const ENDS = {time: t('ui.time-up'), full: t('ui.stopped-early-limit-reached'), closed: t('ui.connection-closed')};
 
 /** Passes on the lines of a stream in batches, and resolves to why it ended. */
 async function listen(path, request, signal, onLines) {
   const response = await fetch(path, {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(request), signal});
-  if (!response.ok) throw new Error(told((await response.json()).error));
+  if (!response.ok) throw new Error(localized(await response.json(), 'error'));
   const reader = response.body.getReader();
   const decoder = new TextDecoder();
   let rest = '';
@@ -51,12 +51,12 @@ function Listener({id, path, field, label, initial}) {
   return [
     form(busy ? stop : start, {},
       input(label, text, setText, {type: 'search'}),
-      input(t('Seconds'), seconds, setSeconds, {type: 'number', min: 1, max: 60, required: true}),
-      h('button', {class: 'listen'}, busy ? t('Stop') : t('Listen')),
+      input(t('ui.seconds'), seconds, setSeconds, {type: 'number', min: 1, max: 60, required: true}),
+      h('button', {class: 'listen'}, busy ? t('ui.stop') : t('ui.listen')),
       h('label', {title: 'PING, INFO, __sentinel__:hello'},
-        h('input', {type: 'checkbox', checked: heartbeats, onChange: e => setHeartbeats(e.target.checked)}), t('with heartbeats'))),
+        h('input', {type: 'checkbox', checked: heartbeats, onChange: e => setHeartbeats(e.target.checked)}), t('ui.with-heartbeats'))),
     problem(error),
-    h('p', {class: 'hint listening', role: 'status'}, lines && (busy ? t('Listening…') : ENDS[answer] ?? t('Stopped.'))),
+    h('p', {class: 'hint listening', role: 'status'}, lines && (busy ? t('ui.listening') : ENDS[answer] ?? t('ui.stopped'))),
     lines?.length > 0 && h('div', {class: 'heard tall', ref: log, tabIndex: 0}, lines.map(line => h(Line, line))),
   ];
 }
@@ -67,18 +67,18 @@ function Publish({id}) {
   const {answer, error, run} = useAction();
   return [
     form(() => run(() => post('api/traffic/publish', {node: id, channel, message})), {},
-      input(t('Channel'), channel, setChannel, {id: 'channel', required: true, size: 12}),
-      input(t('Message'), message, setMessage, {id: 'message'}),
-      h('button', null, t('Publish'))),
-    problem(error), sent(answer), answer && hint(t('Receivers at this node: {n}', {n: answer.receivers})),
+      input(t('ui.channel'), channel, setChannel, {id: 'channel', required: true, size: 12}),
+      input(t('ui.message'), message, setMessage, {id: 'message'}),
+      h('button', null, t('ui.publish'))),
+    problem(error), sent(answer), answer && hint(t('ui.receivers-on-node-n', {n: answer.receivers})),
   ];
 }
 
 export const Traffic = memo(({id}) => h('div', {class: 'halves'},
   panel('monitor', `MONITOR · ${id}`,
-    hint(t('Shows the commands that this node runs. A busy server is slower meanwhile.')),
-    h(Listener, {id, path: 'api/traffic/monitor', field: 'filter', label: t('Containing'), initial: ''})),
+    hint(t('ui.shows-commands-node-runs')),
+    h(Listener, {id, path: 'api/traffic/monitor', field: 'filter', label: t('ui.containing'), initial: ''})),
   panel('pubsub', `PSUBSCRIBE · ${id}`,
-    hint(t('Shows the messages on the channels that match.')),
-    h(Listener, {id, path: 'api/traffic/subscribe', field: 'pattern', label: t('Pattern'), initial: '*'}),
+    hint(t('ui.shows-messages-on-channels')),
+    h(Listener, {id, path: 'api/traffic/subscribe', field: 'pattern', label: t('ui.pattern'), initial: '*'}),
     h(Publish, {id}))));

@@ -3,7 +3,7 @@ import {t} from '../i18n.js';
 import {may} from '../session.js';
 import {bytes, count} from '../words.js';
 import {keysHref} from './family.js';
-import {badge, data, hint, panel, percent, scanStatus, share, table, timeToLive} from './parts.js';
+import {badge, data, hint, panel, percent, scanStatus, share, table, timeToLive, typeBadge} from './parts.js';
 import {useScan} from './requests.js';
 
 const {h} = window.preact;
@@ -44,38 +44,38 @@ export function Usage({id, reader, databases, place = {}, children}) {
   const link = (row, text, to) => [h('a', {href: keysHref(id, {...place, db: row.db, ...to})}, text),
     databases.length > 1 && [' ', badge('off', `db${row.db}`)]];
   const prefixLink = row => (row.name ? link(row, data(row.name), {view: 'usage', prefix: row.name})
-    : link(row, t('keys without a further prefix'), {view: ''}));
+    : link(row, t('ui.no-prefix'), {view: ''}));
   const keyLink = row => link(row, data(row.key), {view: '', key: row.key});
   const sumColumns = [
-    [t('Keys'), row => count(row.keys), 'num'],
-    [t('Expiring'), row => percent(row.expiring / row.keys), 'num'],
-    [t('Memory'), row => bytes(row.bytes), 'num'],
-    [t('Share'), row => share(row.bytes / usage.bytes), 'num'],
+    [t('ui.keys'), row => count(row.keys), 'num'],
+    [t('ui.expiring'), row => percent(row.expiring / row.keys), 'num'],
+    [t('ui.memory'), row => bytes(row.bytes), 'num'],
+    [t('ui.share'), row => share(row.bytes / usage.bytes), 'num'],
   ];
   const types = largestFirst(usage.types.values());
   const culprit = (label, row, name) => row && h('div', null, h('dt', null, label),
     h('dd', null, name(row), h('div', {class: 'hint'}, `${bytes(row.bytes)} · ${percent(row.bytes / usage.bytes)}`)));
   const totals = {keys: count(usage.keys), size: bytes(usage.bytes), node: reader, all: count(databases.reduce((sum, db) => sum + db.keys, 0))};
-  const none = scan.complete ? t('No keys.') : '…';
+  const none = scan.complete ? t('ui.no-keys') : t('ui.scanning');
   return [
-    panel('blame', t('What takes the memory'),
+    panel('blame', t('ui.memory-usage'),
       h('dl', {class: 'factlist culprits'},
-        culprit(t('Largest prefix'), usage.topPrefixes[0], prefixLink),
-        culprit(t('Largest key'), usage.largest[0], keyLink),
-        culprit(t('Largest type'), types[0], row => data(row.name))),
-      !may('operator') && hint(t('Only operators see the names of prefixes and keys.')),
-      scanStatus(scan, scan.complete ? t('Keys: {keys}, together {size}. Measured at {node}.', totals)
-        : t('A sample so far: {keys} keys, together {size}. {node} has {all} keys in all.', totals))),
+        culprit(t('ui.largest-prefix'), usage.topPrefixes[0], prefixLink),
+        culprit(t('ui.largest-key'), usage.largest[0], keyLink),
+        culprit(t('ui.largest-type'), types[0], row => typeBadge(row.name))),
+      !may('operator') && hint(t('ui.only-operators-see-names')),
+      scanStatus(scan, scan.complete ? t('ui.n-keys-size-in', totals)
+        : t('ui.sampled-keys-all-keys', totals))),
     h('div', {class: 'halves'},
       h('div', {class: 'stack'},
-        may('operator') && panel('prefixes', t('By prefix'), table('by-prefix', usage.topPrefixes, [[t('Prefix'), prefixLink, 'lead'], ...sumColumns], none)),
-        panel('types', t('By type'), table('by-type', types, [[t('Type'), row => data(row.name), 'lead'], ...sumColumns], none)),
+        may('operator') && panel('prefixes', t('ui.by-prefix'), table('by-prefix', usage.topPrefixes, [[t('ui.prefix'), prefixLink, 'lead'], ...sumColumns], none)),
+        panel('types', t('ui.by-type'), table('by-type', types, [[t('ui.type'), row => typeBadge(row.name), 'lead'], ...sumColumns], none)),
         children),
-      may('operator') && panel('largest', t('Largest keys'), table('largest-keys', usage.largest, [
-        [t('Key'), keyLink, 'lead'],
-        [t('Type'), row => row.type, 'num'],
-        [t('Time to live'), row => timeToLive(row.ttl), 'num'],
-        [t('Memory'), row => bytes(row.bytes), 'num'],
+      may('operator') && panel('largest', t('ui.largest-keys'), table('largest-keys', usage.largest, [
+        [t('ui.key'), keyLink, 'lead'],
+        [t('ui.type'), row => typeBadge(row.type), 'num'],
+        [t('ui.time-to-live'), row => timeToLive(row.ttl), 'num'],
+        [t('ui.memory'), row => bytes(row.bytes), 'num'],
       ], none))),
   ];
 }

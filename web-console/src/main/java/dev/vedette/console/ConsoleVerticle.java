@@ -2,6 +2,7 @@ package dev.vedette.console;
 
 import dev.vedette.bus.cluster.ClusterBus;
 import dev.vedette.console.api.Role;
+import dev.vedette.console.client.Nodes;
 import dev.vedette.console.history.Recorder;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
@@ -10,9 +11,11 @@ import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodePoller;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SentinelPoller;
+import dev.vedette.console.probe.PauseProbe;
+import dev.vedette.console.probe.StateProbe;
 import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.shell.Shell;
 import dev.vedette.console.show.ConsoleServer;
-import dev.vedette.console.show.Shell;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
@@ -23,6 +26,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +45,7 @@ public final class ConsoleVerticle extends VerticleBase {
     private static final long TICK_MILLIS = 1000;
 
     /** The interval at which sentinels are queried for the members of each replication group. */
-    private static final long SENTINEL_POLL_MILLIS = 5000;
+    private static final long SENTINEL_POLL_MILLIS = 2000;
 
     private final ConsoleOptions options;
     private final ConsoleTls tls;
@@ -51,6 +55,7 @@ public final class ConsoleVerticle extends VerticleBase {
     private @Nullable NodePoller poller;
     private volatile int port;
     private boolean showing;
+    private Supplier<Future<Void>> saveEvents = Future::succeededFuture;
 
     /** Creates a console without TLS. */
     public ConsoleVerticle(ConsoleOptions options, System.Logger log) {
@@ -111,14 +116,24 @@ public final class ConsoleVerticle extends VerticleBase {
                     showSoon();
                 });
         NodeCalls calls = new NodeCalls(bus, polling, options.commandTimeoutMillis());
-        SentinelPoller sentinelPoller =
-                new SentinelPoller(calls, options.logins().sentinels(), memberList -> {
+        SentinelPoller sentinelPoller = new SentinelPoller(
+                calls,
+                options.logins().sentinels(),
+                memberList -> {
                     cluster.recordMemberList(memberList, System.currentTimeMillis());
                     showSoon();
-                });
-        Shell shell = new Shell(calls, log);
-        ConsoleServer http =
-                new ConsoleServer(vertx, options, certificates, cluster, shell, System::currentTimeMillis, log);
+                },
+                cluster::memberListFailed);
+        Nodes nodes = new Nodes(vertx, options, certificates, () -> cluster.view(System.currentTimeMillis()), calls);
+        StateProbe stateProbe = new StateProbe(calls, nodes, cluster, certificates.nodes() != null);
+        PauseProbe pauseProbe = new PauseProbe(nodes, cluster, System::currentTimeMillis);
+        Shell shell = new Shell(
+                nodes,
+                calls,
+                System::currentTimeMillis,
+                (master, user) -> cluster.failoverRequested(master, user, System.currentTimeMillis()),
+                log);
+        ConsoleServer http = new ConsoleServer(vertx, options, certificates, cluster, System::currentTimeMillis, log);
         poller = polling;
         server = http;
 
@@ -136,9 +151,14 @@ public final class ConsoleVerticle extends VerticleBase {
         });
         Recorder recorder = new Recorder(vertx, options, System.currentTimeMillis(), log);
         return recorder.restore()
+                .onSuccess(earlier -> {
+                    cluster.restoreEvents(earlier);
+                    saveEvents = () -> recorder.recordEvents(cluster.view(System.currentTimeMillis()));
+                })
                 .compose(restored -> http.listen(api -> {
                     recorder.mount(api);
-                    OperatingRoutes.mount(api, vertx, options, certificates, cluster, calls);
+                    shell.mount(api);
+                    OperatingRoutes.mount(api, vertx, nodes, cluster, pauseProbe::isProbe);
                 }))
                 .compose(opened -> {
                     port = opened;
@@ -150,11 +170,14 @@ public final class ConsoleVerticle extends VerticleBase {
                         ClusterView view = cluster.view(System.currentTimeMillis());
                         file.keep(view.failovers());
                         recorder.record(view);
+                        stateProbe.run(view);
+                        pauseProbe.run(view);
+                        shell.tick();
                         polling.pollAdditionally(extraNodesToPoll(cluster, System.currentTimeMillis()));
                         http.show();
                     });
                     vertx.setPeriodic(
-                            SENTINEL_POLL_MILLIS / 5,
+                            SENTINEL_POLL_MILLIS / 4,
                             SENTINEL_POLL_MILLIS,
                             fired -> sentinelPoller.call(cluster.view(System.currentTimeMillis())));
                     polling.start();
@@ -190,24 +213,25 @@ public final class ConsoleVerticle extends VerticleBase {
         NodePoller polling = poller;
         ConsoleServer http = server;
         return Future.join(
+                saveEvents.get(),
                 polling == null ? Future.succeededFuture() : polling.close(),
                 http == null ? Future.succeededFuture() : http.close());
     }
 
     /**
      * Returns the additional nodes to poll: members that stopped reporting on the event bus, plus the nodes discovered
-     * through configured sentinels.
+     * through configured sentinels or in cluster mode.
      */
     private List<String> extraNodesToPoll(ClusterState cluster, long nowMillis) {
-        return options.sentinels().isEmpty()
-                ? cluster.silentOnBus(nowMillis)
-                : Stream.of(
-                                cluster.silentOnBus(nowMillis),
-                                cluster.listedBySentinels(nowMillis),
-                                replicasOffBus(cluster.view(nowMillis)))
-                        .flatMap(List::stream)
-                        .distinct()
-                        .toList();
+        Stream<List<String>> throughSentinels = options.sentinels().isEmpty()
+                ? Stream.empty()
+                : Stream.of(cluster.listedBySentinels(nowMillis), replicasOffBus(cluster.view(nowMillis)));
+        return Stream.concat(
+                        Stream.of(cluster.silentOnBus(nowMillis), cluster.listedByShardMaps(nowMillis)),
+                        throughSentinels)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.vedette.console;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
+import dev.vedette.syntax.UnreadableTextException;
 import dev.vedette.syntax.Words;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,16 +61,20 @@ public record Logins(Login servers, Login sentinels, Map<String, Login> nodes) i
      */
     public static Logins read(Path file) throws IOException {
         Map<String, Login> read = new HashMap<>();
-        int number = 0;
-        for (String line : ByteText.of(Files.readAllBytes(file)).split("\r?\n")) {
-            number++;
-            if (line.isBlank() || line.stripLeading().startsWith("#")) {
+        List<ConfigLines.Line> lines;
+        try {
+            lines = ConfigLines.of(ByteText.of(Files.readAllBytes(file)), 1);
+        } catch (UnreadableTextException e) {
+            throw new IOException(file + ", " + e.getMessage(), e);
+        }
+        for (ConfigLines.Line line : lines) {
+            if (!line.isDirective()) {
                 continue;
             }
-            List<String> words = Words.split(line);
+            List<String> words = Words.split(line.text());
             if (words == null || words.size() < 2 || words.size() > 3 || !isTarget(words.getFirst())) {
-                throw new IOException(
-                        file + ", line " + number + ": expected servers, sentinels or host:port, then [user] password");
+                throw new IOException(file + ", line " + line.number()
+                        + ": expected servers, sentinels or host:port, then [user] password");
             }
             String user = words.size() == 3 ? words.get(1) : "";
             read.put(words.getFirst(), new Login(user, words.getLast()));

@@ -6,15 +6,15 @@ import dev.vedette.console.client.Nodes;
 import dev.vedette.console.inspect.Clients;
 import dev.vedette.console.inspect.Configuration;
 import dev.vedette.console.inspect.Delays;
+import dev.vedette.console.keys.ConsumerGroups;
 import dev.vedette.console.keys.Edits;
 import dev.vedette.console.keys.Keyspace;
 import dev.vedette.console.keys.Values;
 import dev.vedette.console.observe.ClusterState;
-import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.operate.Operations;
-import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.traffic.Traffic;
 import io.vertx.core.Vertx;
+import java.util.function.Predicate;
 
 /**
  * Mounts the API routes for node details, operations and keys. Reads also use POST, because a key may be too long for a
@@ -27,38 +27,37 @@ final class OperatingRoutes {
 
     private OperatingRoutes() {}
 
-    static void mount(
-            Api api,
-            Vertx vertx,
-            ConsoleOptions options,
-            ConsoleCertificates tls,
-            ClusterState cluster,
-            NodeCalls calls) {
-        Nodes nodes = new Nodes(vertx, options, tls, () -> cluster.view(System.currentTimeMillis()), calls);
+    static void mount(Api api, Vertx vertx, Nodes nodes, ClusterState cluster, Predicate<String> isProbe) {
 
         Clients clients = new Clients(nodes);
         Delays delays = new Delays(nodes);
         api.post("/api/node/clients", Role.VIEWER, clients::list);
-        api.post("/api/node/clients/kill", Role.OPERATOR, clients::kill);
+        api.change("/api/node/clients/kill", Role.OPERATOR, clients::kill);
         api.post("/api/node/slowlog", Role.VIEWER, delays::slowLog);
         api.post("/api/node/latency", Role.VIEWER, delays::latency);
         api.post("/api/node/config", Role.VIEWER, new Configuration(nodes)::compare);
 
-        Operations operations =
-                new Operations(vertx, nodes, (id, millis) -> cluster.paused(id, millis, System.currentTimeMillis()));
+        Operations operations = new Operations(
+                vertx,
+                nodes,
+                (id, millis) -> cluster.paused(id, millis, System.currentTimeMillis()),
+                (master, user) -> cluster.failoverRequested(master, user, System.currentTimeMillis()));
         api.post("/api/operations/rehearse", Role.OPERATOR, operations::dryRun);
-        api.post("/api/operations/run", Role.OPERATOR, operations::run);
+        api.change("/api/operations/run", Role.OPERATOR, operations::run);
 
         Keyspace keyspace = new Keyspace(nodes);
         api.post("/api/keys/usage", Role.VIEWER, keyspace::measure);
         api.post("/api/keys/browse", Role.OPERATOR, keyspace::browse);
         api.post("/api/keys/value", Role.OPERATOR, request -> Values.read(nodes, request));
-        api.post("/api/keys/edit", Role.OPERATOR, EDIT_BYTES_MAX, new Edits(nodes)::apply);
+        api.post("/api/keys/groups", Role.OPERATOR, request -> ConsumerGroups.read(nodes, request));
+        Edits edits = new Edits(nodes);
+        api.change("/api/keys/edit", Role.OPERATOR, EDIT_BYTES_MAX, edits::apply);
+        api.change("/api/keys/delete", Role.OPERATOR, EDIT_BYTES_MAX, edits::deleteAll);
 
-        Traffic traffic = new Traffic(vertx, nodes);
+        Traffic traffic = new Traffic(vertx, nodes, isProbe);
         api.post("/api/keys/hottest", Role.OPERATOR, traffic::hottest);
         api.post("/api/traffic/monitor", Role.OPERATOR, traffic::monitor);
         api.post("/api/traffic/subscribe", Role.OPERATOR, traffic::subscribe);
-        api.post("/api/traffic/publish", Role.OPERATOR, traffic::publish);
+        api.change("/api/traffic/publish", Role.OPERATOR, traffic::publish);
     }
 }

@@ -49,6 +49,7 @@ public final class Browser implements AutoCloseable {
         options.addArguments(
                 "--headless=new",
                 "--disable-gpu",
+                "--hide-scrollbars",
                 "--disable-quic",
                 "--no-first-run",
                 "--disable-background-networking",
@@ -162,7 +163,7 @@ public final class Browser implements AutoCloseable {
         resize(width, HEIGHT);
     }
 
-    private void resize(int width, int height) {
+    public void resize(int width, int height) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));

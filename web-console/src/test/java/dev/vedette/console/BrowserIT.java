@@ -1,9 +1,11 @@
 package dev.vedette.console;
 
+import static dev.vedette.console.SimulatedCluster.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.bus.NodeStatus;
@@ -54,8 +56,10 @@ class BrowserIT {
             cluster.second();
             report();
         });
+        SimulatedSentinels.serve(vertx, () -> cluster.reports(0));
         browser.open("http://127.0.0.1:" + console.port() + "/");
-        browser.awaitText("#headline", "3 replicas follow, 3 sentinels on watch");
+        browser.awaitText("#counts", "3 replicas, 3 sentinels");
+        browser.awaitText("#health", "Healthy");
         browser.script("window.neverReloaded = true");
     }
 
@@ -91,12 +95,12 @@ class BrowserIT {
 
     @Test
     void aFailoverIsShownAsItHappens() {
-        assertEquals("master", role("127.0.0.1:6379"));
-        assertEquals("replica", role("127.0.0.1:6380"));
-        assertEquals("replica", role("127.0.0.1:6382"));
+        assertEquals("master", role(real("127.0.0.1:6379")));
+        assertEquals("replica", role(real("127.0.0.1:6380")));
+        assertEquals("replica", role(real("127.0.0.1:6382")));
         assertTrue(
-                text(".card[data-node='127.0.0.1:6381'] + ul .edge[data-to='127.0.0.1:6382']")
-                        .endsWith("s behind"),
+                text(real(".card[data-node='127.0.0.1:6381'] + ul .edge[data-to='127.0.0.1:6382']"))
+                        .startsWith("lag"),
                 "a chain");
         assertEquals(3, browser.all(".guard[data-opinion=ok]").size());
 
@@ -104,34 +108,37 @@ class BrowserIT {
         play(steps.get(0));
         browser.awaitMatch(
                 "the lost master is shown as such",
-                () -> text(".card[data-node='127.0.0.1:6379']"),
-                card -> card.contains("silent for"));
+                () -> text(real(".card[data-node='127.0.0.1:6379']")),
+                card -> card.contains("Unreachable for"));
         play(steps.get(1));
         browser.awaitHolds("a sentinel's suspicion is shown", () -> {
-            assertEquals("Master under suspicion", text("#headline h1"));
-            assertEquals("sdown", find(".guard[data-node='127.0.0.1:26380']").getDomAttribute("data-opinion"));
+            assertEquals("Master unreachable", text("#headline h2"));
+            assertEquals(
+                    "sdown", find(real(".guard[data-node='127.0.0.1:26380']")).getDomAttribute("data-opinion"));
         });
         play(steps.get(2));
         play(steps.get(3));
-        browser.awaitEqual("the headline", "Election of a leader", () -> text("#headline h1"));
+        browser.awaitEqual("the headline", "Electing a leader", () -> text("#headline h2"));
         steps.subList(4, 7).forEach(this::play);
         browser.awaitHolds("the promotion is shown", () -> {
-            assertEquals("Promoting a replica", text("#headline h1"));
-            assertTrue(text("#headline p").contains("127.0.0.1:6380"));
+            assertEquals("Promoting a replica", text("#headline h2"));
+            assertTrue(text("#headline p").contains(real("127.0.0.1:6380")));
         });
         browser.screenshots("failover");
         steps.subList(7, steps.size()).forEach(this::play);
         browser.awaitHolds("news stand behind trouble", () -> {
-            assertEquals("A node is silent", text("#headline h1"));
-            assertTrue(text("#headline .news").startsWith("Failover complete: 127.0.0.1:6380 has taken over"));
+            assertEquals("Node unreachable", text("#headline h2"));
+            assertTrue(text("#headline [data-code=failover] p").startsWith(real("127.0.0.1:6380 replaced")));
         });
         vertx.runOnContext(now -> cluster.revive(6379, 6380));
         browser.awaitHolds("the end of the failover is shown", () -> {
-            assertEquals("Failover complete", text("#headline h1"));
+            assertEquals("Failover complete", text("#headline h2"));
             assertEquals("complete", text("#failover-phase"));
-            assertEquals("master", role("127.0.0.1:6380"));
+            assertEquals("master", role(real("127.0.0.1:6380")));
             assertEquals(6, browser.all("#failover li[data-reached=true]").size());
-            assertTrue(text("#nodes tr[data-node='127.0.0.1:6381']").contains("127.0.0.1:6380"), "follows the new one");
+            assertTrue(
+                    text(real("#nodes tr[data-node='127.0.0.1:6381']")).contains(real("127.0.0.1:6380")),
+                    "follows the new one");
             assertTrue(browser.all(".timeline li[data-type='+switch-master']").size() == 3);
         });
         assertEquals(true, browser.script("return window.neverReloaded"));
@@ -148,18 +155,17 @@ class BrowserIT {
                         cluster.event(26379, "#", "+try-failover", master),
                         cluster.event(26379, "#", "-failover-abort-no-good-slave", master + " #<img src=x>"))));
         browser.go("events");
-        browser.awaitText("#events", "No replica is fit to be promoted: <img src=x>");
-        browser.awaitText("#headline h1", "All is well");
+        browser.awaitText("#events", "No replica can be promoted: <img src=x>");
+        browser.awaitText("#health", "Healthy");
         browser.noComplaints();
     }
 
     @Test
     void infoIsLiveSearchableAndHarmless() {
+        String hostile = "127.0.0.1:" + Ports.reserve();
         vertx.eventBus()
-                .publish(
-                        NodeStatus.ADDRESS,
-                        new NodeStatus("127.0.0.1:7000", NodeStatus.SERVER, 0, Simulation.HOSTILE_INFO));
-        browser.script("location.hash = 'info/' + encodeURIComponent('127.0.0.1:7000')");
+                .publish(NodeStatus.ADDRESS, new NodeStatus(hostile, NodeStatus.SERVER, 0, Simulation.HOSTILE_INFO));
+        browser.go("info/" + hostile);
         browser.awaitHolds(
                 "markup is shown as text",
                 () -> assertEquals(
@@ -168,7 +174,7 @@ class BrowserIT {
                         String.valueOf(find("section.info").getDomProperty("outerHTML"))));
         assertEquals(true, browser.script("return window.owned === undefined"));
 
-        browser.script("location.hash = 'info/' + encodeURIComponent('127.0.0.1:6379')");
+        browser.script(real("location.hash = 'info/' + encodeURIComponent('127.0.0.1:6379')"));
         browser.awaitEqual(
                 "the search is there", true, () -> find("#info-search").isDisplayed());
         find("#info-search").sendKeys("repl_offset");
@@ -190,13 +196,14 @@ class BrowserIT {
     void aCommandIsTypedAndAnswered() {
         vertx.eventBus()
                 .<NodeCommand>consumer(
-                        new NodeAddresses("127.0.0.1:6379").command(),
+                        new NodeAddresses(real("127.0.0.1:6379")).command(),
                         message -> message.reply(Buffer.buffer("$" + 5 + "\r\nhello\r\n")));
         find("nav a[href='#shell']").click();
         browser.awaitEqual(
                 "the prompt is there", true, () -> find("#shell-line").isDisplayed());
         find("#shell-line").sendKeys("GET greeting", Keys.ENTER);
         browser.awaitEqual("the output", "\"hello\"", () -> text("#shell-output pre"));
+        browser.awaitText("#shell-bus", "each command runs on its own");
         find("#shell-line").sendKeys(Keys.ARROW_UP);
         browser.awaitEqual(
                 "the line",
@@ -210,25 +217,26 @@ class BrowserIT {
     void theShellStaysWhereItIsAndAsksBeforeHarm() {
         List<NodeCommand> taken = new CopyOnWriteArrayList<>();
         for (int port : List.of(6379, 6380)) {
-            vertx.eventBus().<NodeCommand>consumer(new NodeAddresses("127.0.0.1:" + port).command(), message -> {
-                taken.add(message.body());
+            vertx.eventBus().<NodeCommand>consumer(new NodeAddresses(real("127.0.0.1:" + port)).command(), message -> {
+                if (!message.body().arguments().getFirst().equals("COMMAND")) {
+                    taken.add(message.body());
+                }
                 message.reply(Buffer.buffer("+" + port + "\r\n"));
             });
         }
         find("nav a[href='#shell']").click();
-        browser.awaitEqual("the prompt", "127.0.0.1:6379 (master)>", () -> text("label[for=shell-line]"));
+        browser.awaitEqual("the prompt", real("master 127.0.0.1:6379[0]>"), () -> text("label[for=shell-line]"));
         find("#shell-line").sendKeys("FLUSHALL");
         vertx.runOnContext(now -> {
             cluster.follow(6380, 0);
             cluster.follow(6379, 6380);
         });
-        browser.awaitEqual("the prompt", "127.0.0.1:6379 (replica)>", () -> text("label[for=shell-line]"));
-        assertTrue(
-                text("#shell-role").startsWith("127.0.0.1:6379 was a master when you chose it and is a replica now"));
+        browser.awaitEqual("the prompt", real("replica 127.0.0.1:6379[0]>"), () -> text("label[for=shell-line]"));
+        assertTrue(text("#shell-role").startsWith(real("127.0.0.1:6379 changed from master to replica")));
         find("#shell-line").sendKeys(Keys.ENTER);
         browser.awaitEqual(
                 "the question",
-                "127.0.0.1:6379 (replica): FLUSHALL deletes every key of every database.",
+                real("127.0.0.1:6379 (replica): Delete every key of every database?"),
                 () -> text("#shell-question"));
         browser.driver().switchTo().activeElement().sendKeys(Keys.ENTER);
         browser.awaitEqual(
@@ -262,12 +270,12 @@ class BrowserIT {
         }
         browser.awaitText("#main", "There is no such page.");
         browser.go("overview/other");
-        browser.awaitText("#main", "No family other is known.");
+        browser.awaitText("#main", "Unknown replication group other.");
         assertEquals(List.of(), browser.all(".topology"));
         browser.script("location.hash = 'info/10.9.9.9%3A1'");
-        browser.awaitEqual("the page", "No node 10.9.9.9:1 is known.", () -> text("#info-none"));
-        browser.script("location.hash = 'info/127.0.0.1%3A6381'");
-        browser.awaitEqual("the port", "6381", () -> text("tr[data-field=tcp_port] td"));
+        browser.awaitEqual("the page", "Unknown node 10.9.9.9:1.", () -> text("#info-none"));
+        browser.script(real("location.hash = 'info/127.0.0.1%3A6381'"));
+        browser.awaitEqual("the port", real("6381"), () -> text("tr[data-field=tcp_port] td"));
         browser.noComplaints();
     }
 
@@ -275,8 +283,8 @@ class BrowserIT {
     void thePageSaysThatTheConsoleIsGone() throws Exception {
         vertx.close().toCompletionStage().toCompletableFuture().get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
 
-        browser.awaitMatch("the page says so", () -> text("#connection"), text -> text.startsWith("Not connected"));
-        browser.awaitEqual("the headline", "Not connected to the console", () -> text("#headline h1"));
+        browser.awaitMatch("the page says so", () -> text("#health"), text -> text.startsWith("Not connected"));
+        browser.awaitEqual("the headline", "Not connected to the console", () -> text("#headline h2"));
         browser.awaitEqual(
                 "the title",
                 "⚫ Not connected to the console · Vedette",

@@ -1,5 +1,6 @@
 package dev.vedette.console;
 
+import static dev.vedette.console.SimulatedCluster.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -126,19 +127,33 @@ class ConsoleIT {
 
     @Test
     void showsWhatIsSaidOnTheBus() {
-        JsonObject state = awaitReported(new SimulatedCluster());
+        SimulatedCluster cluster = new SimulatedCluster();
+        assertEquals(
+                "unknown",
+                awaitReported(cluster).getJsonObject("headline").getString("level"),
+                "no sentinel has replied yet");
+        SimulatedSentinels.serve(vertx, () -> cluster.reports(0));
+        JsonObject state = Eventually.match(
+                "the deployment is healthy",
+                () -> awaitReported(cluster),
+                shown -> shown.getJsonObject("headline").getString("level").equals("ok"));
         assertEquals(7, objects(state, "nodes").size());
         JsonObject subReplica = objects(state, "nodes").stream()
-                .filter(n -> n.getString("id").equals("127.0.0.1:6382"))
+                .filter(n -> n.getString("id").equals(real("127.0.0.1:6382")))
                 .findFirst()
                 .orElseThrow();
-        assertEquals("127.0.0.1:6381", subReplica.getString("master"));
+        assertEquals(real("127.0.0.1:6381"), subReplica.getString("master"));
         assertEquals("up", subReplica.getString("link"));
-        assertEquals("ok", state.getJsonObject("headline").getString("level"));
+        assertEquals(
+                "healthy.title",
+                state.getJsonObject("headline")
+                        .getJsonObject("messages")
+                        .getJsonObject("title")
+                        .getString("code"));
         assertEquals(
                 "slave",
                 state.getJsonObject("info")
-                        .getJsonObject("127.0.0.1:6382")
+                        .getJsonObject(real("127.0.0.1:6382"))
                         .getJsonObject("Replication")
                         .getString("role"));
     }
@@ -204,7 +219,7 @@ class ConsoleIT {
         awaitReported(new SimulatedCluster());
         List<NodeCommand> taken = new ArrayList<>();
         vertx.eventBus()
-                .<NodeCommand>consumer(new NodeAddresses("127.0.0.1:6380").command(), message -> {
+                .<NodeCommand>consumer(new NodeAddresses(real("127.0.0.1:6380")).command(), message -> {
                     taken.add(message.body());
                     message.reply(Buffer.buffer("*2\r\n$5\r\nhe\"lo\r\n:42\r\n"));
                 })
@@ -215,7 +230,7 @@ class ConsoleIT {
 
         HttpResponse<String> response = post(
                 new JsonObject()
-                        .put("node", "127.0.0.1:6380")
+                        .put("node", real("127.0.0.1:6380"))
                         .put("line", "MGET \"a b\" c")
                         .put("user", "ann")
                         .put("password", "secret")
@@ -241,20 +256,33 @@ class ConsoleIT {
                         .statusCode());
         assertEquals(
                 400,
-                post("{\"node\":\"127.0.0.1:6380\",\"line\":\"GET \\\"\"}", "Content-Type", json)
+                post(real("{\"node\":\"127.0.0.1:6380\",\"line\":\"GET \\\"\"}"), "Content-Type", json)
                         .statusCode());
         assertEquals(400, post("[]", "Content-Type", json).statusCode());
         assertEquals(400, post("{", "Content-Type", json).statusCode());
-        HttpResponse<String> nobody = post("{\"node\":\"127.0.0.1:6380\",\"line\":\"PING\"}", "Content-Type", json);
+        HttpResponse<String> nobody =
+                post(real("{\"node\":\"127.0.0.1:6380\",\"line\":\"PING\"}"), "Content-Type", json);
         assertEquals(502, nobody.statusCode());
-        assertTrue(nobody.body().contains("takes no commands"), nobody.body());
+        assertTrue(nobody.body().contains("accepts no commands"), nobody.body());
+    }
+
+    @Test
+    void withoutASessionCommandsThatNeedOneAreRefused() throws Exception {
+        awaitReported(new SimulatedCluster());
+        for (String line : List.of("SELECT 1", "multi", "WATCH k", "AUTH secret")) {
+            HttpResponse<String> response = post(
+                    JsonObject.of("node", real("127.0.0.1:6380"), "line", line).encode(),
+                    "Content-Type",
+                    "application/json");
+            assertEquals(409, response.statusCode(), line);
+        }
     }
 
     @Test
     void otherSitesNeitherReadNorCommand() throws Exception {
         String host = "127.0.0.1:" + console.port();
         String json = "application/json";
-        String command = "{\"node\":\"127.0.0.1:6380\",\"line\":\"PING\"}";
+        String command = real("{\"node\":\"127.0.0.1:6380\",\"line\":\"PING\"}");
 
         assertEquals(
                 403,
@@ -314,7 +342,7 @@ class ConsoleIT {
         console = deploy(new ConsoleOptions().withPort(0).withReadOnly(true));
 
         HttpResponse<String> response =
-                post("{\"node\":\"127.0.0.1:6380\",\"line\":\"PING\"}", "Content-Type", "application/json");
+                post(real("{\"node\":\"127.0.0.1:6380\",\"line\":\"PING\"}"), "Content-Type", "application/json");
         assertEquals(403, response.statusCode());
         assertTrue(state().getBoolean("readOnly"));
     }
@@ -372,8 +400,7 @@ class ConsoleIT {
         return vertx.createNetServer()
                 .connectHandler(socket -> {
                     AtomicBoolean in = new AtomicBoolean();
-                    socket.handler(bytes -> {
-                        String command = bytes.toString(StandardCharsets.UTF_8);
+                    socket.handler(bytes -> commands(bytes).forEach(command -> {
                         if (command.contains("AUTH")) {
                             in.set(command.equals(auth));
                             socket.write(in.get() ? "+OK\r\n" : "-WRONGPASS invalid username-password pair\r\n");
@@ -385,13 +412,17 @@ class ConsoleIT {
                                 .findFirst()
                                 .orElse("-ERR unknown\r\n");
                         socket.write(in.get() ? answer : "-NOAUTH Authentication required.\r\n");
-                    });
+                    }));
                 })
                 .listen(0, "127.0.0.1")
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get(LIMIT_S, TimeUnit.SECONDS)
                 .actualPort();
+    }
+
+    private static Stream<String> commands(Buffer pipelined) {
+        return Stream.of(pipelined.toString(StandardCharsets.UTF_8).split("(?=\\*\\d+\r\n)"));
     }
 
     private static String bulk(String text) {
@@ -441,7 +472,7 @@ class ConsoleIT {
                     objects(state, "nodes").stream()
                             .collect(Collectors.toMap(n -> n.getString("id"), n -> n.getString("role"))));
             JsonObject headline = state.getJsonObject("headline");
-            assertEquals("A node is silent", headline.getString("title"));
+            assertEquals("Node unreachable", headline.getString("title"));
             assertEquals("no-quorum", objects(headline, "others").getFirst().getString("code"));
         });
     }
@@ -470,7 +501,7 @@ class ConsoleIT {
     void asksBeforeHarmWhenItIsToldTo() throws Exception {
         awaitReported(new SimulatedCluster());
         JsonObject request = new JsonObject()
-                .put("node", "127.0.0.1:6379")
+                .put("node", real("127.0.0.1:6379"))
                 .put("line", "FLUSHALL")
                 .put("ask", true);
 
@@ -478,8 +509,7 @@ class ConsoleIT {
                         .body())
                 .getString("question");
         assertEquals(
-                "127.0.0.1:6379 (master): FLUSHALL deletes every key of every database, and so at its replicas.",
-                question);
+                real("127.0.0.1:6379 (master): Delete every key of every database, on its replicas too?"), question);
         assertEquals(
                 502,
                 post(request.put("agreed", question).encode(), "Content-Type", "application/json")
@@ -487,7 +517,7 @@ class ConsoleIT {
                 "it goes to the node, which is none");
         assertEquals(
                 502,
-                post("{\"node\":\"127.0.0.1:6379\",\"line\":\"FLUSHALL\"}", "Content-Type", "application/json")
+                post(real("{\"node\":\"127.0.0.1:6379\",\"line\":\"FLUSHALL\"}"), "Content-Type", "application/json")
                         .statusCode(),
                 "programs are not asked");
     }

@@ -57,6 +57,7 @@ class FleetBrowserIT {
                 1000,
                 fired -> FLEET.reports(System.currentTimeMillis())
                         .forEach(report -> vertx.eventBus().publish(NodeStatus.ADDRESS, report)));
+        SimulatedSentinels.serve(vertx, () -> FLEET.reports(0));
         url = "http://127.0.0.1:" + console.port() + "/";
         browser = Browser.start(directory.resolve("profile"));
     }
@@ -86,7 +87,7 @@ class FleetBrowserIT {
     @BeforeEach
     void open() {
         browser.open(url);
-        browser.awaitText("#headline h1", "Writes are refused");
+        browser.awaitText("#headline h2", "Writes are refused");
     }
 
     @AfterEach
@@ -102,6 +103,7 @@ class FleetBrowserIT {
         browser.awaitEqual(
                 "the conditions",
                 Set.of(
+                        "writes-refused",
                         "save-failed",
                         "replica-behind",
                         "replica-unlinked",
@@ -121,22 +123,23 @@ class FleetBrowserIT {
 
     @Test
     void theHeadlineNamesEachTroubleWithWhatToDo() {
-        browser.awaitText("#headline p", "NOREPLICAS: too few replicas keep up with it. Bring replicas back");
+        browser.awaitText("#headline p", "NOREPLICAS: it has 0 good replicas");
+        browser.awaitText("#headline .advice", "Bring replicas back");
         awaitAllConditions();
         browser.awaitText("#headline [data-code=save-failed]", "2 nodes cannot save");
-        browser.awaitText("#headline [data-code=replica-behind]", FLEET.id("feeds", 2) + " lacks the writes");
+        browser.awaitText("#headline [data-code=replica-behind]", "(3.7 MiB) behind");
         browser.awaitText("#headline [data-code=writes-lost]", SimulatedFleet.MARKUP);
-        browser.awaitText("#headline [data-code=memory-short] a[href$='/memory']", "What takes the memory");
+        browser.awaitText("#headline [data-code=memory-short] a[href$='/memory']", "Memory usage");
         browser.click("#headline summary");
-        browser.awaitText("[data-family=geo]", "A sentinel sees another master");
-        browser.awaitText("[data-family=cache]", "well");
+        browser.awaitText("[data-family=geo]", "Sentinels disagree on the master");
+        browser.awaitText("[data-family=cache]", "Healthy");
         browser.screenshots("fleet");
 
         browser.click("#language");
-        browser.awaitText("#headline h1", "写入被拒绝");
+        browser.awaitText("#headline h2", "写入被拒绝");
         awaitAllConditions();
         browser.screenshots("chinese");
-        for (String view : List.of("overview", "history", "charts")) {
+        for (String view : List.of("overview", "activity", "charts")) {
             browser.go(view);
             browser.awaitText("nav [aria-current][href='#" + view + "']", "");
             String page = browser.text("body");
@@ -164,10 +167,10 @@ class FleetBrowserIT {
         assertEquals(8, browser.all("#nodes tbody tr").size());
         browser.screenshots("family");
         press("?");
-        browser.awaitText("#shortcuts", "Go to a view");
+        browser.awaitText("#shortcuts", "Go to a page");
         press(Keys.ESCAPE);
         browser.awaitEqual("the dialogs", List.of(), () -> browser.all("dialog"));
-        press("3");
+        press("4");
         browser.awaitText("#history [data-code=writes-refused]", "ongoing");
     }
 
@@ -189,9 +192,9 @@ class FleetBrowserIT {
     void nothingIsCutOffOnASmallScreen() {
         for (int width : List.of(1024, 390)) {
             browser.resize(width);
-            for (String view : List.of("charts", "history", "events", "info", "overview")) {
-                browser.click("header a[href='#" + view + "']");
-                browser.awaitText("nav [aria-current][href='#" + view + "']", "");
+            for (String view : List.of("charts", "activity", "events", "info", "node", "overview")) {
+                browser.go(view);
+                browser.awaitText("#view .panel", "");
                 browser.assertFits();
             }
         }
@@ -211,7 +214,7 @@ class FleetBrowserIT {
         browser.click("#sso");
         browser.awaitText("#user", "sso:ann");
         browser.click("nav a[href='#shell']");
-        browser.awaitText("label[for=shell-line]", "(master)");
+        browser.awaitText("label[for=shell-line]", "master");
         browser.resize(390);
         browser.assertFits();
         assertEquals(List.of(), browser.all("nav a[href='#users']"));

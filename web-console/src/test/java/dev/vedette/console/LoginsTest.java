@@ -42,4 +42,15 @@ class LoginsTest {
             assertFalse(message.contains("secret"), message);
         }
     }
+
+    @Test
+    void aByteOrderMarkIsIgnoredAndUtf16IsRefusedByName() throws IOException {
+        assertEquals(
+                new Login("", "secret"),
+                read("\u00ef\u00bb\u00bfservers secret\r\n").servers());
+        Path file = Files.writeString(directory.resolve("logins"), "servers secret", StandardCharsets.UTF_16);
+        assertTrue(String.valueOf(
+                        assertThrows(IOException.class, () -> Logins.read(file)).getMessage())
+                .contains("UTF-16"));
+    }
 }

@@ -71,7 +71,7 @@ class MonitoringIT {
                                 .mapToDouble(PrometheusText.Sample::value)
                                 .sum()
                         == 7);
-        assertEquals(1, metrics.value("redis_master_link_up", "instance", "127.0.0.1:6380"));
+        assertEquals(1, metrics.value("redis_master_link_up", "instance", SimulatedCluster.real("127.0.0.1:6380")));
         assertEquals("text/plain; version=0.0.4; charset=utf-8", await(ask("/metrics", "127.0.0.1")).type);
 
         for (Future<Answer> one : IntStream.range(0, 8)

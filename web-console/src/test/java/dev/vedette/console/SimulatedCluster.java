@@ -1,11 +1,14 @@
 package dev.vedette.console;
 
+import dev.vedette.testkit.Ports;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A family of nodes that exists only as what it would say on the bus: master 6379, replicas 6380 and 6381, 6382 a
@@ -15,6 +18,13 @@ final class SimulatedCluster {
 
     static final String NAME = "mymaster";
     private static final String HOST = "127.0.0.1";
+
+    private static final List<String> NOMINAL_PORTS =
+            List.of("6379", "6380", "6381", "6382", "26379", "26380", "26381");
+    private static final List<Integer> RESERVED_PORTS =
+            Stream.generate(Ports::reserve).limit(NOMINAL_PORTS.size()).sorted().toList();
+    private static final Pattern NOMINAL_PORT =
+            Pattern.compile("(?<=[: =]|%3A|^)(" + String.join("|", NOMINAL_PORTS) + ")\\b");
 
     private static final class Server {
         final int port;
@@ -62,6 +72,14 @@ final class SimulatedCluster {
         }
     }
 
+    /** Replaces the nominal ports by reserved ones. The console connects to the nodes' addresses, and must not reach a real server there. */
+    static String real(String text) {
+        return NOMINAL_PORT
+                .matcher(text)
+                .replaceAll(port ->
+                        RESERVED_PORTS.get(NOMINAL_PORTS.indexOf(port.group())).toString());
+    }
+
     /** Lets a second pass: writes happen at the master and reach those that are linked to it. */
     void second() {
         seconds++;
@@ -90,11 +108,13 @@ final class SimulatedCluster {
         List<NodeStatus> reports = new ArrayList<>();
         for (Server server : servers.values()) {
             if (server.alive) {
-                reports.add(new NodeStatus(HOST + ":" + server.port, NodeStatus.SERVER, nowMillis, info(server)));
+                reports.add(new NodeStatus(
+                        real(HOST + ":" + server.port), NodeStatus.SERVER, nowMillis, real(info(server))));
             }
         }
         for (Guard guard : guards.values()) {
-            reports.add(new NodeStatus(HOST + ":" + guard.port, NodeStatus.SENTINEL, nowMillis, info(guard)));
+            reports.add(
+                    new NodeStatus(real(HOST + ":" + guard.port), NodeStatus.SENTINEL, nowMillis, real(info(guard))));
         }
         return reports;
     }
@@ -196,7 +216,7 @@ final class SimulatedCluster {
     }
 
     SentinelEvent event(int sentinel, String level, String type, String text) {
-        return new SentinelEvent(HOST + ":" + sentinel, guard(sentinel).runId, 0, level, type, text);
+        return new SentinelEvent(real(HOST + ":" + sentinel), guard(sentinel).runId, 0, level, type, real(text));
     }
 
     private void believes(int sentinel, String status) {

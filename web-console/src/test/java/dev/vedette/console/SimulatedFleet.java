@@ -74,7 +74,7 @@ final class SimulatedFleet {
             case "orders1" -> "rdb_last_bgsave_status:err";
             case "orders2" -> "aof_last_write_status:err";
             case "orders3" -> "lost_writes:3|lost_writes_last_file:" + MARKUP;
-            case "search0" -> "maxmemory:80000000|maxmemory_policy:noeviction";
+            case "search0" -> "maxmemory:83500000|maxmemory_policy:noeviction";
             case "search1" -> "vedette_version:0.2.0";
             case "locks4" -> "master_link_status:down|master_port:" + ports.getLast();
             default -> "";

@@ -38,12 +38,15 @@ final class Simulation {
                 cluster.second();
                 report(vertx, cluster);
             });
-            for (NodeStatus node : cluster.reports(0)) {
+            for (NodeStatus node : cluster.reports(0).stream()
+                    .filter(server -> server.kind().equals(NodeStatus.SERVER))
+                    .toList()) {
                 vertx.eventBus()
                         .<NodeCommand>consumer(
                                 new NodeAddresses(node.node()).command(),
                                 message -> message.reply(Buffer.buffer("*2\r\n$5\r\nhello\r\n:42\r\n")));
             }
+            SimulatedSentinels.serve(vertx, () -> cluster.reports(0));
             if (arguments.length > 3) {
                 vertx.setPeriodic(
                         1000,

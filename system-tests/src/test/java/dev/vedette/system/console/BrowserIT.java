@@ -118,17 +118,21 @@ class BrowserIT {
         assertFalse(Files.readString(directory.resolve("users")).contains(password));
         browser.open(URL + "/#users");
         browser.screenshots("login");
+        browser.awaitText("#login", "Password");
+        Accessibility.check(browser);
         logIn("admin", password);
         browser.click("#add-user");
         browser.type("#edit-user [name=name]", "vera");
         browser.screenshots("users");
+        Accessibility.check(browser);
         browser.type("#edit-user [name=password]", "only looking", Keys.ENTER);
         browser.awaitText("#users", "vera viewer");
         browser.click("[data-remove=admin]");
         browser.click("#confirm-yes");
         browser.awaitText("#main .notice", "The last administrator");
         browser.go("overview");
-        browser.awaitText("#headline", "2 replicas follow, 3 sentinels on watch");
+        browser.awaitText("#counts", "2 replicas, 3 sentinels");
+        browser.awaitText("#health", "Healthy");
         browser.screenshots("well");
         browser.noComplaints("api/users/remove");
     }
@@ -146,8 +150,10 @@ class BrowserIT {
         browser.click("#notify");
         browser.go("shell/127.0.0.1:" + master);
         browser.type("#shell-line", "CONFIG SET min-replicas-to-write 5", Keys.ENTER);
+        browser.awaitText("#shell-question", "Change min-replicas-to-write from 0 to 5?");
         browser.click("#shell-yes");
         browser.awaitText("#shell-output pre", "OK");
+        browser.awaitText("#headline", "Writes are refused"); // Before any write has failed.
         browser.awaitHolds("the refusal is shown and announced", () -> {
             assertThrows(AssertionError.class, () -> TestClient.text(master, "SET", "k", "v"));
             assertTrue(browser.text("#headline p").contains("refuses writes with NOREPLICAS"));
@@ -179,8 +185,9 @@ class BrowserIT {
                         "down-after-milliseconds",
                         "60000"));
         awaitPosted("failover failover");
-        browser.awaitText("#failover-writers", "Nothing could be written for");
+        browser.awaitText("#failover-writers", "Writes unavailable for up to");
         browser.awaitText(".card.silent", ":" + old.port());
+        Accessibility.check(browser);
         browser.awaitHolds(
                 "the new master is shown",
                 () -> assertTrue(browser.text(".card.master")
@@ -210,10 +217,12 @@ class BrowserIT {
         assertFalse(console.out().contains("Password"), console.out());
 
         logIn("admin", password);
-        browser.awaitText("#failover .story", "the master did not answer");
-        browser.click(".recent a[href='#history']");
+        browser.awaitText("#failover-cause", "the master was unreachable");
+        browser.click(".recent a[href='#activity']");
         browser.awaitText("#history [data-code=writes-refused]", "NOREPLICAS");
-        browser.awaitText("#history [data-kind=failover]", "has taken over");
+        browser.awaitText("#history [data-kind=failover]", "replaced");
+        browser.click("[data-tab=events]");
+        browser.awaitText("#events", "+switch-master");
         browser.screenshots("history");
         browser.go("charts");
         browser.awaitText(
@@ -222,6 +231,7 @@ class BrowserIT {
         browser.screenshots("marks");
         browser.go("audit");
         browser.awaitText("#audit", "CONFIG SET min-replicas-to-write 5");
+        browser.awaitText("#audit", "remove user admin refused");
         browser.screenshots("audit");
     }
 
@@ -244,5 +254,10 @@ class BrowserIT {
         logIn("walt", "night watch");
         browser.awaitText("#headline", "No failover is possible");
         assertEquals(List.of(), browser.all("nav a[href='#shell'], nav a[href='#audit']"));
+
+        family.stop(family.master());
+        browser.awaitText("#headline h2", "Writes are down and no failover can happen");
+        browser.awaitText("#headline .cause", "1 of 3 sentinels can vote");
+        Accessibility.check(browser);
     }
 }

@@ -11,10 +11,16 @@ import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
 
 /** An operator's jobs on the pages for nodes, operations and keys, against a live family that is heard on the bus. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -39,6 +46,7 @@ class OperatingBrowserIT {
 
     private static VedetteFamily family;
     private static Browser browser;
+    private static Path downloads;
 
     private int master;
     private int replica;
@@ -60,6 +68,15 @@ class OperatingBrowserIT {
                 for i = 1, 5 do redis.call('SET', 'cache:page:' .. i, string.rep('x', i * 100000)) end
                 return redis.call('HSET', ARGV[1] .. '\\255', ARGV[1], ARGV[1] .. '\\0', '名字', '张三')""", "0", MARKUP);
         browser = Browser.start(folder.resolve("profile"));
+        downloads = Files.createDirectory(folder.resolve("downloads"));
+        browser.driver()
+                .executeCdpCommand(
+                        "Browser.setDownloadBehavior",
+                        Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+        browser.driver()
+                .executeCdpCommand(
+                        "Browser.grantPermissions",
+                        Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
         browser.open("http://127.0.0.1:" + family.plan().consolePort() + "/");
     }
 
@@ -89,7 +106,7 @@ class OperatingBrowserIT {
 
     @AfterEach
     void noScriptFailed() {
-        browser.noComplaints("api/keys/value", "409 (Conflict)", "502 (Bad Gateway)");
+        browser.noComplaints("api/keys/value", "409 (Conflict)", "502 (Bad Gateway)", "410 (Gone)");
     }
 
     private static String id(int port) {
@@ -106,12 +123,13 @@ class OperatingBrowserIT {
         browser.go("node/" + id(port) + "/" + tab);
     }
 
-    /** No data has become markup, and the page fits a phone. */
+    /** No data has become markup, the page fits a phone, and axe-core finds nothing serious. */
     private static void look(String name) {
         assertEquals(List.of(), browser.all(".operating img, dialog img"));
         browser.resize(390);
         browser.assertFits();
         browser.resize(1400);
+        Accessibility.check(browser);
         browser.screenshots(name);
     }
 
@@ -133,11 +151,11 @@ class OperatingBrowserIT {
     @Test
     void theMemoryTabNamesTheCulpritWithoutAClick() {
         open(master, "memory");
-        assertFalse(browser.awaitText("#blame", "Measured at").contains(id(master)));
+        assertFalse(browser.awaitText("#blame", "Measured on").contains(id(master)));
         browser.awaitText("#blame", "cache:page:5");
         browser.awaitText("#largest-keys", MARKUP + "\\xff");
         browser.awaitText("#by-prefix", "2,000");
-        browser.awaitText("#by-type", "list");
+        browser.awaitText("#by-type", "LIST");
         look("memory");
 
         browser.click("#blame a");
@@ -177,11 +195,11 @@ class OperatingBrowserIT {
         look("config");
 
         open(family.plan().sentinelPort(), "config");
-        browser.awaitText("#node-head h2", id(family.plan().sentinelPort()));
+        browser.awaitText("#node-head h1", id(family.plan().sentinelPort()));
         browser.type("#config input", "quorum");
         browser.awaitText("#settings", "quorum mymaster");
         browser.go("node/nobody");
-        browser.awaitText("#no-node", "No node nobody is known.");
+        browser.awaitText("#no-node", "Unknown node nobody.");
     }
 
     @Test
@@ -195,7 +213,7 @@ class OperatingBrowserIT {
             rehearse("resume", master);
             run("CLIENT UNPAUSE");
             assertEquals("OK", writer.read().text());
-            browser.awaitMatch("the headline", () -> browser.text("#headline"), text -> !text.contains("paused"));
+            browser.awaitMatch("the headline", () -> browser.text("#main"), text -> !text.contains("paused"));
         }
         browser.click("[data-tab=persistence]");
         browser.awaitText("#snapshot", "dump.rdb");
@@ -214,10 +232,10 @@ class OperatingBrowserIT {
     void aReplicaIsTakenOutPutBackAndPromoted() throws Exception {
         rehearse("take-out", replica);
         run("CONFIG SET replica-announced no");
-        browser.awaitText("#replica-list", "taken out");
+        browser.awaitText("#replica-list", "excluded from failover");
         look("operate");
         rehearse("failover", replica);
-        browser.awaitText("#checks", "Put it back first.");
+        browser.awaitText("#checks", "Include it first.");
         assertEquals(List.of(), browser.all("#plan-run"));
         browser.click("#plan-close");
         rehearse("put-back", replica);
@@ -230,6 +248,8 @@ class OperatingBrowserIT {
         run("FAILOVER TO 127.0.0.1 " + replica);
 
         awaitMaster(replica);
+        browser.go("overview");
+        browser.awaitText("#failover-cause", "manual");
         browser.awaitEqual("its data", "300", () -> ask(replica, "LLEN", "queue"));
     }
 
@@ -238,7 +258,7 @@ class OperatingBrowserIT {
         browser.awaitHolds(operation + " is possible", () -> {
             browser.all("#plan-close").forEach(WebElement::click);
             rehearse(operation, port);
-            assertTrue(browser.awaitText("#plan-status", ".").contains("rehearsal"), browser.text("#plan"));
+            assertTrue(browser.awaitText("#plan-status", ".").contains("preview"), browser.text("#plan"));
         });
     }
 
@@ -276,6 +296,9 @@ class OperatingBrowserIT {
         ask(master, "LSET", "queue", "50", "changed meanwhile");
         browser.click("#edit-save");
         browser.awaitText("#edit", "The value has changed");
+        browser.go("audit");
+        browser.awaitText("#audit tbody tr", "refused: changed");
+        look("audit");
     }
 
     @Test
@@ -365,20 +388,278 @@ class OperatingBrowserIT {
 
         browser.awaitText("#edit .failure", id(master));
         browser.awaitEqual("the key", "1", () -> ask(successor, "EXISTS", "queue"));
+        browser.go("audit");
+        browser.awaitText("#audit tbody tr", "UNLINK queue refused: not-master");
     }
 
-    /** Last, because the sentinels never forget a replica. */
+    private static void command(String line, String reply) {
+        int before = browser.all("#shell-output .entry").size();
+        browser.type("#shell-line", line, Keys.ENTER);
+        browser.awaitText("#shell-output .entry:nth-child(" + (before + 1) + ") pre", reply);
+    }
+
+    private static String download(String button, String file) {
+        browser.type(button, Keys.ENTER);
+        return browser.awaitMatch(
+                file + " is downloaded", () -> Files.readString(downloads.resolve(file)), text -> !text.isEmpty());
+    }
+
+    @Test
+    void theOverviewIsQuietAndLeadsWithFigures() throws Exception {
+        browser.go("overview");
+        browser.awaitText("#health", "Healthy");
+        browser.awaitHolds("the hit rate is shown", () -> {
+            ask(master, "EXISTS", "queue", "absent");
+            assertTrue(browser.text("[data-tile=hits] b").endsWith("%"));
+        });
+        browser.awaitMatch(
+                "a sparkline",
+                () -> String.valueOf(browser.find("[data-tile=memory] .line").getDomAttribute("d")),
+                path -> path.startsWith("M"));
+        assertEquals(
+                3,
+                browser.all(".connectors .monitors[d^=M][data-link$=' " + id(master) + "']")
+                        .size());
+        assertEquals(
+                List.of("Overview", "Nodes", "Keys", "Charts", "Activity", "Shell"),
+                browser.all("header nav a").stream().map(WebElement::getText).toList());
+        look("overview");
+        assertEquals(
+                List.of(),
+                browser.script(
+                        "return performance.getEntriesByType('resource').map(e => e.name).filter(url => !url.startsWith(location.origin))"));
+    }
+
+    @Test
+    void listsThatAreLoadingDoNotClaimToBeEmpty() {
+        browser.driver()
+                .executeCdpCommand(
+                        "Fetch.enable",
+                        Map.of(
+                                "patterns",
+                                Stream.of("alerts", "audit", "history")
+                                        .map(route -> Map.of("urlPattern", "*/api/" + route + "*"))
+                                        .toList()));
+        try {
+            browser.driver().navigate().refresh();
+            Map.of("activity", "#history", "audit", "#audit", "charts", "[data-chart=ops]")
+                    .forEach((page, list) -> {
+                        browser.go(page);
+                        browser.awaitText(list, "Loading");
+                    });
+        } finally {
+            browser.driver().executeCdpCommand("Fetch.disable", Map.of());
+            browser.driver().navigate().refresh();
+        }
+    }
+
+    @Test
+    void theShellKeepsItsDatabaseAndTransactionAndReportsTheirLoss() throws Exception {
+        ask(master, "SET", "both", "zero");
+        browser.go("shell/" + id(master));
+        command("SELECT 1", "OK");
+        command("SET both one", "OK");
+        command("MULTI", "OK");
+        browser.awaitText("#shell-prompt", id(master) + "[1](TX)>");
+        command("DEL both", "QUEUED");
+        command("EXEC", "(integer) 1");
+        assertEquals("zero", ask(master, "GET", "both"));
+        command("SUBSCRIBE news", "was not sent");
+        command("CLIENT ID", "(integer)");
+        String client = browser.text("#shell-output .entry:last-child pre").replace("(integer) ", "");
+        command("MULTI", "OK");
+        ask(master, "CLIENT", "KILL", "ID", client);
+        browser.awaitText("#shell-lost", "The open transaction was discarded.");
+        look("shell");
+        browser.type("#shell-reconnect", Keys.ENTER);
+        browser.awaitText("#shell-prompt", id(master) + "[1]>");
+        command("GET both", "(nil)");
+    }
+
+    @Test
+    void theShellCompletesCommandsAndFitsAPhone() {
+        browser.go("shell/" + id(replica));
+        browser.resize(390, 660);
+        browser.type("#shell-line", "client getn");
+        browser.awaitText("#shell-suggestions", "GETNAME");
+        browser.type("#shell-line", Keys.TAB);
+        assertEquals("client GETNAME ", browser.find("#shell-line").getDomProperty("value"));
+        overwrite("#shell-line", "set k v e");
+        browser.awaitText("#shell-syntax", "SET key value [NX | XX");
+        browser.type("#shell-line", Keys.ARROW_DOWN, Keys.ARROW_DOWN, Keys.ENTER);
+        assertEquals("set k v EXAT ", browser.find("#shell-line").getDomProperty("value"));
+        assertEquals(
+                true,
+                browser.script(
+                        "return scrollY + document.querySelector('#shell-line').getBoundingClientRect().bottom < document.querySelector('header nav').getBoundingClientRect().top"));
+        browser.resize(1400);
+    }
+
+    @Test
+    void keysAreFilteredAndDeletedExactlyAsPreviewed() throws Exception {
+        ask(
+                master,
+                "EVAL",
+                "for i = 1, 700 do redis.call('SET', 'tmp:' .. i .. ':old', 1) end return redis.call('SADD', 'tmp:set:old', 1)",
+                "0");
+        browser.go("keys/" + id(master) + "?from=" + id(master));
+        browser.type("#match", "tmp:*:old", Keys.ENTER);
+        browser.click("#type option[value=set]");
+        browser.awaitEqual(
+                "the keys",
+                List.of("tmp:set:old"),
+                () -> browser.all("#key-rows a").stream()
+                        .map(WebElement::getText)
+                        .toList());
+        browser.click("#type option[value=string]");
+        browser.awaitText("#key-rows .key-type", "STRING");
+        assertEquals(
+                701, download("#key-list [data-export=csv]", "keys.csv").lines().count());
+        browser.type("#delete-matching", Keys.ENTER);
+        browser.awaitText("#bulk-delete", "700 keys match");
+        look("bulk-delete");
+        assertEquals("1", ask(master, "EXISTS", "tmp:1:old"));
+        ask(master, "SET", "tmp:late:old", "1");
+        browser.type("#delete-run", Keys.ENTER);
+        browser.awaitText("#delete-status", "Deleted 700 keys.");
+        assertEquals(Set.of("tmp:late:old", "tmp:set:old"), Set.copyOf(TestClient.list(master, "KEYS", "tmp:*")));
+    }
+
+    @Test
+    void valuesAreShownCopiedAndExportedAsText() throws Exception {
+        String json = "{\"id\":12345678901234567890,\"html\":\"" + MARKUP + "\"}";
+        ask(master, "SET", "document", json);
+        browser.go("keys/" + id(master) + "?key=document&from=" + id(master));
+        browser.type("[data-choice=json]", Keys.ENTER);
+        browser.awaitText("#elements", "{\n  \"id\": 12345678901234567890,\n");
+        browser.type("[data-choice=hex]", Keys.ENTER);
+        browser.awaitText("#elements", "00000000  7b 22 69 64");
+        browser.type("#copy-value", Keys.ENTER);
+        browser.awaitEqual(
+                "the clipboard", json, () -> String.valueOf(browser.script("return navigator.clipboard.readText()")));
+
+        ask(master, "HSET", "sheet", "=1+1", "@SUM(A1)", "note", "a;=1+1", "html", MARKUP, "long", "x".repeat(40_000));
+        browser.go("keys/" + id(master) + "?key=sheet&from=" + id(master));
+        browser.awaitText("#elements", "@SUM");
+        String csv = download("#value [data-export=csv]", "sheet.csv");
+        assertTrue(
+                csv.contains("\"'=1+1\",\"'@SUM(A1)\"") && !csv.contains(";=") && csv.contains("x".repeat(40_000)),
+                csv);
+        String exported = download("#value [data-export=json]", "sheet.json");
+        assertFalse(exported.contains("<"));
+        assertTrue(
+                new JsonArray(exported).stream().anyMatch(row -> MARKUP.equals(((JsonObject) row).getString("value"))));
+    }
+
+    @Test
+    void fieldTtlsAndConsumerGroupsAreShown() throws Exception {
+        ask(master, "HSET", "login", "token", "t");
+        browser.go("keys/" + id(master) + "?key=login&from=" + id(master));
+        browser.type("[data-edit=expire-field]", Keys.ENTER);
+        browser.type("#edit-seconds", "3000", Keys.ENTER);
+        browser.awaitText("#elements [data-label=TTL]", "min");
+
+        ask(master, "EVAL", """
+          for i = 1, 60 do redis.call('XADD', 'jobs', '1-' .. i, 'n', i) end
+          redis.call('XGROUP', 'CREATE', 'jobs', 'workers', 0)
+          return #redis.call('XREADGROUP', 'GROUP', 'workers', ARGV[1], 'COUNT', 55, 'STREAMS', 'jobs', '>')""", "0", MARKUP);
+        browser.go("keys/" + id(master) + "?key=jobs&from=" + id(master));
+        browser.type("[data-choice=groups]", Keys.ENTER);
+        browser.awaitText("#consumer-groups", "1 55 5 1-55");
+        browser.awaitText("#consumers", MARKUP);
+        browser.type("#next-pending", Keys.ENTER);
+        browser.awaitText("#pending-entries tbody tr", "1-51");
+        look("consumer-groups");
+    }
+
+    @Test
+    void aNodeHasChartsThatZoom() {
+        open(master, "charts");
+        for (String chart : List.of("latency", "cpu", "hits", "evictions", "input", "output")) {
+            browser.awaitHolds(chart + " has a line", () -> {
+                ask(master, "EXISTS", "queue", "absent");
+                assertTrue(
+                        browser.text("[data-chart=" + chart + "] .legend").matches("(?s)" + id(master) + "\\s+\\d.*"));
+            });
+        }
+        look("node-charts");
+        double whole = shownMillis();
+        browser.type("#zoom-in", Keys.ENTER);
+        browser.awaitMatch("the keyboard zooms", OperatingBrowserIT::shownMillis, shown -> shown < 0.7 * whole);
+        browser.type("#zoom-reset", Keys.ENTER);
+        browser.awaitMatch("the zoom is reset", OperatingBrowserIT::shownMillis, shown -> shown >= whole);
+        new Actions(browser.driver())
+                .clickAndHold(browser.find("canvas"))
+                .moveByOffset(60, 0)
+                .release()
+                .perform();
+        browser.awaitMatch("dragging zooms all charts", OperatingBrowserIT::shownMillis, shown -> shown < 0.4 * whole);
+    }
+
+    private static double shownMillis() {
+        return Double.parseDouble(
+                String.valueOf(
+                        browser.script(
+                                "const {min, max} = Chart.getChart(document.querySelector('[data-chart=keys] canvas')).scales.x; return max - min")));
+    }
+
     @Test
     @Order(Order.DEFAULT + 3)
+    void quorumModeIsShownAndFailsOverThroughTheVoters() throws Exception {
+        for (FamilyPlan.Node server : family.plan().servers()) {
+            ask(server.port(), "CONFIG", "SET", "write-quorum", "majority");
+        }
+        browser.go("overview");
+        browser.awaitText("#quorum", "Committing");
+        browser.awaitText("#quorum-voters", "3 of 3 reachable");
+        browser.awaitEqual("the in-sync set", 3, () -> browser.all("#in-sync a").size());
+        browser.awaitText("#health", "Healthy");
+        String epoch = browser.text("#quorum-epoch");
+        String offset = browser.text("#quorum-offset");
+        ask(master, "SET", "committed", "1");
+        browser.awaitMatch(
+                "the committed offset", () -> browser.text("#quorum-offset"), shown -> !shown.equals(offset));
+        look("quorum");
+
+        open(master, "operate");
+        rehearseUntilPossible("failover", replica);
+        browser.awaitText("#checks", "is in the in-sync set");
+        run("SENTINEL FAILOVER");
+        awaitMaster(replica);
+        browser.go("overview");
+        browser.awaitMatch("the epoch", () -> browser.text("#quorum-epoch"), shown -> !shown.equals(epoch));
+    }
+
+    /** Late, because the sentinels never forget a replica. */
+    @Test
+    @Order(Order.DEFAULT + 4)
     void aReplicaIsAdded(@TempDir Path home) throws Exception {
         try (Node newcomer = Node.server(Maker.REDIS, home)) {
             ask(newcomer.port(), "SET", "old", "data");
             browser.type("#new-replica", id(newcomer.port()), Keys.ENTER);
             browser.awaitText("#checks", "will be lost: 1");
+            browser.awaitText("#checks", "only Vedette replicas join the in-sync set");
             run("REPLICAOF 127.0.0.1 " + master);
             browser.awaitText("#replica-list", id(newcomer.port()));
             browser.awaitEqual("its copy", "300", () -> ask(newcomer.port(), "LLEN", "queue"));
         }
+    }
+
+    /** Last, because it stops most of the nodes. */
+    @Test
+    @Order(Order.DEFAULT + 5)
+    void quorumModeSaysWhyWritesAreBlocked() {
+        browser.go("overview");
+        browser.awaitEqual("the in-sync set", 3, () -> browser.all("#in-sync a").size());
+        family.plan().sentinelNodes().subList(1, 3).forEach(family::stop);
+        browser.awaitText("#headline", "No failover is possible");
+        browser.awaitText("#quorum", "No voter majority");
+        family.plan().servers().stream()
+                .filter(server -> server.port() == replica)
+                .forEach(family::stop);
+        browser.awaitText("#quorum-blocked", "majority of the sentinels");
+        browser.awaitText("#headline h2", "Writes are blocked");
+        look("quorum-blocked");
     }
 
     private static void speak(String language) {

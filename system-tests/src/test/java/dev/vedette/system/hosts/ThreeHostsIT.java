@@ -42,11 +42,11 @@ class ThreeHostsIT {
 
     private static final Pattern STACK_TRACE = Pattern.compile("\\sat [\\w.$/]+\\(\\w+\\.java");
 
-    private static final String WELL = "All is well";
-    private static final String CUT_OFF = "This console is cut off";
+    private static final String WELL = "Healthy";
+    private static final String CUT_OFF = "The console is isolated";
     private static final String NO_MASTER = "No master";
-    private static final String SILENT_MASTER = "The master does not answer";
-    private static final String SILENT_HOST = "2 nodes are silent";
+    private static final String SILENT_MASTER = "Master unreachable";
+    private static final String SILENT_HOST = "2 nodes unreachable";
 
     @TempDir
     static Path directory;
@@ -147,7 +147,7 @@ class ThreeHostsIT {
         assertNeverSaid(cutOff, WELL, NO_MASTER, SILENT_MASTER);
         hosts.plug(3);
         awaitWhole(WHOLE_LIMIT);
-        awaitTitle(WELL, "False alarm");
+        awaitTitle(WELL, "Master recovered");
         assertNeverSaid(seen, NO_MASTER, SILENT_MASTER);
         assertEquals(Set.of(HostsFamily.server(1)), console.masters());
     }

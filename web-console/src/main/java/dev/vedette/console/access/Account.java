@@ -2,6 +2,7 @@ package dev.vedette.console.access;
 
 import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Role;
+import dev.vedette.console.text.Message;
 import io.vertx.ext.auth.hashing.HashingStrategy;
 import java.util.Base64;
 import java.util.Map;
@@ -32,7 +33,7 @@ public record Account(String name, Role role, String hash) {
 
     public Account {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("A name has up to 64 letters, digits, dots, dashes, underscores or @.");
+            throw new InvalidAccount(Message.of("users.bad-name"));
         }
         if (!HASH.matcher(hash).matches()) {
             throw new IllegalArgumentException("The password must be a hash; vedette-console --set-user writes one.");
@@ -42,8 +43,8 @@ public record Account(String name, Role role, String hash) {
     /** Creates an account. Hashing the password is deliberately slow. */
     public static Account create(String name, Role role, String password) {
         if (password.length() < PASSWORD_LENGTH_MIN || password.length() > PASSWORD_LENGTH_MAX) {
-            throw new IllegalArgumentException(
-                    "A password has " + PASSWORD_LENGTH_MIN + " to " + PASSWORD_LENGTH_MAX + " characters.");
+            throw new InvalidAccount(
+                    Message.of("users.bad-password", "min", PASSWORD_LENGTH_MIN, "max", PASSWORD_LENGTH_MAX));
         }
         String salt = Base64.getEncoder().encodeToString(Tokens.bytes(18));
         return new Account(name, role, HASHING.hash("pbkdf2", Map.of("it", ITERATIONS), salt, password));

@@ -4,6 +4,7 @@ import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.UserId;
 import dev.vedette.console.disk.JsonLines;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -57,14 +58,13 @@ final class AuditFile implements AuditLog {
     }
 
     @Override
-    public Future<Void> record(RoutingContext context, UserId user, String node, String action, String outcome) {
+    public Future<Void> record(RoutingContext context, UserId user, String node, Message action, String outcome) {
         JsonObject entry = new JsonObject()
                 .put("at", Instant.ofEpochMilli(clock.getAsLong()).toString())
                 .put("user", user.name())
                 .put("from", Access.address(context))
-                .put("node", node)
-                .put("action", action)
-                .put("outcome", outcome);
+                .put("node", node);
+        action.putInto(entry, "action").put("outcome", outcome);
         if (!user.isLocal()) {
             entry.put("issuer", user.issuer()).put("subject", user.subject());
         }
@@ -74,8 +74,7 @@ final class AuditFile implements AuditLog {
                         System.Logger.Level.WARNING,
                         "Cannot write this entry to the audit log (" + done.cause() + "): " + entry);
                 if (mandatory) {
-                    return Future.failedFuture(
-                            new Refusal(503, "The audit log cannot be written, so this was not run."));
+                    return Future.failedFuture(new Refusal(503, Message.of("audit.unwritable")));
                 }
             }
             remember(entry);

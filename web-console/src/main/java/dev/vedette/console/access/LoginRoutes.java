@@ -7,6 +7,7 @@ import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.api.UserId;
 import dev.vedette.console.settings.Settings;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -142,7 +143,7 @@ final class LoginRoutes {
         JsonObject body = Api.body(context);
         if (!(body.getValue("name") instanceof String name)
                 || !(body.getValue("password") instanceof String password)) {
-            throw new Refusal(400, "Give a name and a password.");
+            throw new Refusal(400, Message.of("login.incomplete"));
         }
         return passwords.check(context, name, password).map(account -> {
             begin(context, account);
@@ -158,12 +159,13 @@ final class LoginRoutes {
     void begin(RoutingContext context, UserId user, Supplier<Optional<Caller>> caller) {
         sessions.end(Cookies.read(context, SESSION_COOKIE));
         Cookies.write(context, SESSION_COOKIE, sessions.begin(user, caller), Sessions.LIFETIME_MILLIS);
-        audit.record(context, user, "", "log in", "done");
+        audit.record(context, user, "", Message.of("audit.log-in"), "done");
     }
 
     private void logOut(RoutingContext context) {
         String token = Cookies.read(context, SESSION_COOKIE);
-        sessions.caller(token).ifPresent(caller -> audit.record(context, caller.user(), "", "log out", "done"));
+        sessions.caller(token)
+                .ifPresent(caller -> audit.record(context, caller.user(), "", Message.of("audit.log-out"), "done"));
         sessions.end(token);
         Cookies.write(context, SESSION_COOKIE, "", 0);
         Api.send(context, 200, new JsonObject());

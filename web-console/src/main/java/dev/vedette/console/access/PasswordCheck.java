@@ -3,6 +3,7 @@ package dev.vedette.console.access;
 import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.UserId;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
@@ -64,8 +65,13 @@ final class PasswordCheck {
             if (!right) {
                 throttle.failed(address);
                 // Do not record an unknown name: it may be a password typed into the wrong field.
-                audit.record(context, UserId.local(known.isPresent() ? name : ""), "", "log in", "refused");
-                throw new Refusal(401, "Wrong name or password.");
+                audit.record(
+                        context,
+                        UserId.local(known.isPresent() ? name : ""),
+                        "",
+                        Message.of("audit.log-in"),
+                        "refused");
+                throw new Refusal(401, Message.of("login.wrong"));
             }
             accepted.put(name, digest);
             return account;
@@ -73,6 +79,6 @@ final class PasswordCheck {
     }
 
     private static Future<Account> tooMany() {
-        return Future.failedFuture(new Refusal(429, "Too many attempts; try again in a minute."));
+        return Future.failedFuture(new Refusal(429, Message.of("login.throttled")));
     }
 }

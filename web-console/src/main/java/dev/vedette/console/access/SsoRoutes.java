@@ -5,6 +5,7 @@ import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.UserId;
 import dev.vedette.console.settings.OpenIdSettings;
 import dev.vedette.console.settings.Settings;
+import dev.vedette.console.text.Message;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -80,7 +81,7 @@ record SsoRoutes(
             redirect(context, "../");
             return;
         }
-        audit.record(context, user, "", "log in", "refused");
+        audit.record(context, user, "", Message.of("audit.log-in"), "refused");
         if (claims.userInfoProblem().isEmpty()) {
             warn("Single sign-on refused " + who + ": " + claims.whyNoRole(openId));
             redirect(context, "../?sso=no-role");

@@ -5,12 +5,14 @@ import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Routes for managing local users.
@@ -46,7 +48,12 @@ record UserRoutes(Vertx vertx, Users users, PasswordCheck passwords, LoginRoutes
         String password = request.text("password");
         return change(
                 request,
-                (password.isEmpty() ? "set role of " : "set password and role of ") + name + ": " + role,
+                Message.of(
+                        password.isEmpty() ? "audit.set-role" : "audit.set-user",
+                        "name",
+                        abbreviated(name),
+                        "role",
+                        abbreviated(role)),
                 () -> {
                     if (password.isEmpty()) {
                         users.update(name, old -> new Account(name, Role.of(role), old.hash()));
@@ -60,9 +67,9 @@ record UserRoutes(Vertx vertx, Users users, PasswordCheck passwords, LoginRoutes
     private Future<JsonObject> remove(ApiRequest request) {
         String name = request.text("name");
         if (users.find(name).isEmpty()) {
-            throw new Refusal(404, "There is no such user.");
+            throw new Refusal(404, Message.of("users.unknown"));
         }
-        return change(request, "remove user " + name, () -> {
+        return change(request, Message.of("audit.remove-user", "name", name), () -> {
             users.remove(name);
             return list();
         });
@@ -76,7 +83,7 @@ record UserRoutes(Vertx vertx, Users users, PasswordCheck passwords, LoginRoutes
                 .check(request.context(), name, request.text("old"))
                 .compose(checked -> change(
                         request,
-                        "change own password",
+                        Message.of("audit.own-password"),
                         () -> users.update(name, old -> Account.create(name, old.role(), password))))
                 .map(account -> {
                     logins.begin(request.context(), account);
@@ -87,15 +94,26 @@ record UserRoutes(Vertx vertx, Users users, PasswordCheck passwords, LoginRoutes
     /**
      * Applies a change and audits it afterwards, so that access can be revoked even while the audit file is unwritable.
      */
-    private <T> Future<T> change(ApiRequest request, String action, Callable<T> change) {
+    private <T> Future<T> change(ApiRequest request, Message action, Callable<T> change) {
         return vertx.executeBlocking(change)
-                .onSuccess(changed ->
-                        audit.record(request.context(), request.caller().user(), "", action, "done"))
+                .onComplete(done ->
+                        audit.record(request.context(), request.caller().user(), "", action, outcome(done.cause())))
                 .recover(cause -> Future.failedFuture(
                         switch (cause) {
-                            case IllegalArgumentException wrong -> new Refusal(400, String.valueOf(wrong.getMessage()));
-                            case IOException disk -> new Refusal(503, "Nothing was changed: " + disk.getMessage());
+                            case InvalidAccount wrong -> new Refusal(400, wrong.reason());
+                            case IllegalArgumentException wrong -> new Refusal(400, Refusal.reasonOf(wrong));
+                            case IOException disk ->
+                                new Refusal(503, Message.of("users.not-saved", "error", Refusal.reasonOf(disk)));
                             default -> cause;
                         }));
+    }
+
+    private static String outcome(@Nullable Throwable failure) {
+        return failure == null ? "done" : failure instanceof IllegalArgumentException ? "refused" : "failed";
+    }
+
+    /** Limits text that is audited before it has been validated. */
+    private static String abbreviated(String text) {
+        return text.substring(0, Math.min(text.length(), 80));
     }
 }

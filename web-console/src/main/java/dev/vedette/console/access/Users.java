@@ -2,7 +2,11 @@ package dev.vedette.console.access;
 
 import dev.vedette.console.api.Role;
 import dev.vedette.console.disk.JsonLines;
+import dev.vedette.console.text.Message;
 import dev.vedette.file.ConfigurationFile;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
+import dev.vedette.syntax.UnreadableTextException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,16 +56,21 @@ public final class Users {
         }
         List<String> read;
         try {
-            read = Files.notExists(file)
-                    ? List.of()
-                    : new String(new ConfigurationFile(file).read(), StandardCharsets.UTF_8)
-                            .lines()
-                            .toList();
+            read = Files.notExists(file) ? List.of() : lines(new ConfigurationFile(file).read());
+        } catch (UnreadableTextException e) {
+            throw new IOException(file + ", " + e.getMessage(), e);
         } catch (IOException e) {
             throw new IOException("cannot read " + file + ": " + ConfigurationFile.reason(e), e);
         }
         accounts = parse(read);
         lines = read;
+    }
+
+    private static List<String> lines(byte[] bytes) throws UnreadableTextException {
+        List<String> lines = ConfigLines.of(ByteText.of(bytes), 1).stream()
+                .map(line -> ByteText.decode(line.text()))
+                .toList();
+        return lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
     }
 
     /** Adds a user, or replaces the user with the same name. */
@@ -72,8 +81,8 @@ public final class Users {
     /** Atomically changes an existing user. */
     synchronized Account update(String name, UnaryOperator<Account> change) throws IOException {
         reload();
-        Account changed = change.apply(find(name)
-                .orElseThrow(() -> new IllegalArgumentException("There is no such user; a new one needs a password.")));
+        Account changed =
+                change.apply(find(name).orElseThrow(() -> new InvalidAccount(Message.of("users.needs-password"))));
         put(changed);
         return changed;
     }
@@ -94,7 +103,7 @@ public final class Users {
         next.addAll(at, replacement);
         Map<String, Account> parsed = parse(next);
         if (hasAdministrator(accounts) && !hasAdministrator(parsed)) {
-            throw new IllegalArgumentException("The last administrator must stay one.");
+            throw new InvalidAccount(Message.of("users.last-administrator"));
         }
         if (file != null) {
             try {

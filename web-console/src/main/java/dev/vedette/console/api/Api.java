@@ -1,5 +1,6 @@
 package dev.vedette.console.api;
 
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerResponse;
@@ -57,6 +58,24 @@ public final class Api {
                 .handler(context -> serve(context, () -> endpoint.answer(request(context, body(context)))));
     }
 
+    /** Like {@link #post}, for a route that changes a node. An attempt by a logged-in user without the role is audited. */
+    public void change(String path, Role role, int bodyBytesMax, Endpoint endpoint) {
+        router.post(path).handler(context -> {
+            Caller caller = Caller.of(context);
+            if (caller != null
+                    && !caller.name().isEmpty()
+                    && !request(context, new JsonObject()).may(role)) {
+                audit.record(context, caller.user(), "", Message.verbatim("POST " + path), "refused: forbidden");
+            }
+            context.next();
+        });
+        post(path, role, bodyBytesMax, endpoint);
+    }
+
+    public void change(String path, Role role, Endpoint endpoint) {
+        change(path, role, BODY_BYTES_MAX, endpoint);
+    }
+
     /** Returns a handler that rejects requests below this role. */
     public Handler<RoutingContext> demand(Role role) {
         return context -> {
@@ -73,7 +92,7 @@ public final class Api {
     private ApiRequest request(RoutingContext context, JsonObject body) {
         Caller caller = Caller.of(context);
         if (caller == null) {
-            throw new Refusal(401, "Log in first.");
+            throw new Refusal(401, Message.of("request.log-in"));
         }
         return new ApiRequest(context, body, caller, audit, readOnly);
     }
@@ -87,7 +106,7 @@ public final class Api {
             body = null;
         }
         if (body == null) {
-            throw new Refusal(400, "The body is no JSON object.");
+            throw new Refusal(400, Message.of("request.not-json"));
         }
         return body;
     }
@@ -102,14 +121,14 @@ public final class Api {
 
     public static void fail(RoutingContext context, Throwable cause) {
         if (cause instanceof Refusal refusal) {
-            refuse(context, refusal.status(), String.valueOf(refusal.getMessage()));
+            refuse(context, refusal.status(), Refusal.reasonOf(refusal));
         } else {
             context.fail(cause);
         }
     }
 
-    public static void refuse(RoutingContext context, int status, String reason) {
-        send(context, status, new JsonObject().put("error", reason));
+    public static void refuse(RoutingContext context, int status, Message reason) {
+        send(context, status, reason.putInto(new JsonObject(), "error"));
     }
 
     public static void send(RoutingContext context, int status, JsonObject body) {

@@ -1,5 +1,6 @@
 package dev.vedette.console.api;
 
+import dev.vedette.console.text.Message;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -64,7 +65,12 @@ public final class ApiRequest {
         } catch (NumberFormatException notANumber) {
             // Reported below, like a number out of range.
         }
-        throw new Refusal(400, name + " must be a whole number from " + min + " to " + max + ".");
+        throw new Refusal(400, Message.of("request.number", "name", name, "min", min, "max", max));
+    }
+
+    /** Returns whether the body has this field with the value true. */
+    public boolean flag(String name) {
+        return body.getValue(name) instanceof Boolean set && set;
     }
 
     public boolean may(Role role) {
@@ -77,8 +83,8 @@ public final class ApiRequest {
             throw new Refusal(
                     403,
                     readOnly
-                            ? "This console is read-only: the shell is off."
-                            : "This needs the role " + role.label() + ".");
+                            ? Message.of("request.read-only")
+                            : Message.of("request.role", "role", Message.of("role." + role.label())));
         }
     }
 
@@ -93,7 +99,7 @@ public final class ApiRequest {
 
     /** Audits a command with the given outcome. */
     public Future<Void> audit(String node, List<String> command, String outcome) {
-        return audit.record(context, caller.user(), node, Secrets.line(command), outcome);
+        return audit.record(context, caller.user(), node, Message.verbatim(Secrets.line(command)), outcome);
     }
 
     /** Audits a command and then runs it. A failure adds a second audit entry. */

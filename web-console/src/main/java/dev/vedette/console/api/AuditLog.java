@@ -1,5 +1,6 @@
 package dev.vedette.console.api;
 
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import org.jetbrains.annotations.ApiStatus;
@@ -16,5 +17,5 @@ public interface AuditLog {
      * @param node empty for an action on the console itself
      * @param action must not contain passwords
      */
-    Future<Void> record(RoutingContext context, UserId user, String node, String action, String outcome);
+    Future<Void> record(RoutingContext context, UserId user, String node, Message action, String outcome);
 }

@@ -1,5 +1,6 @@
 package dev.vedette.console.api;
 
+import dev.vedette.console.text.Message;
 import org.jetbrains.annotations.ApiStatus;
 
 /** An expected failure of a request. Its message is shown to the user. */
@@ -10,9 +11,19 @@ public final class Refusal extends RuntimeException {
 
     private final int status;
 
-    public Refusal(int status, String message) {
-        super(message, null, false, false);
+    private final transient Message reason;
+
+    public Refusal(int status, Message reason) {
+        super(reason.text(), null, false, false);
+        this.reason = reason;
         this.status = status;
+    }
+
+    /** Returns the translatable reason of a refusal, or the plain message of any other failure. */
+    public static Message reasonOf(Throwable failure) {
+        return failure instanceof Refusal refusal
+                ? refusal.reason
+                : Message.verbatim(String.valueOf(failure.getMessage()));
     }
 
     /** Returns the HTTP status code for the response. */

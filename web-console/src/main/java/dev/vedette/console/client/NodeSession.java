@@ -3,6 +3,7 @@ package dev.vedette.console.client;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.observe.NodeLink;
+import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -61,7 +62,7 @@ public final class NodeSession {
     public Future<Void> requireMaster() {
         return info().compose(info -> info.text("role").equals("master")
                 ? Future.succeededFuture()
-                : Future.failedFuture(new Refusal(409, "%s is not a master now. Nothing was sent.".formatted(id))));
+                : Future.failedFuture(new Refusal(409, Message.of("node.not-master", "node", id))));
     }
 
     /** Returns the reply, or throws a {@link Refusal} if it is an error. */
@@ -72,8 +73,8 @@ public final class NodeSession {
         throw new Refusal(
                 409,
                 error.startsWith("NOAUTH")
-                        ? "%s needs a password. Start the console with --password or --logins.".formatted(id)
-                        : "%s answered: %s".formatted(id, error));
+                        ? Message.of("node.needs-password", "node", id)
+                        : Message.of("node.replied", "node", id, "reply", error));
     }
 
     /**
@@ -82,22 +83,20 @@ public final class NodeSession {
      */
     public NodeLink connection() {
         if (link == null) {
-            throw new Refusal(
-                    502,
-                    "This needs a connection to %s, which the console reaches only over the event bus.".formatted(id));
+            throw new Refusal(502, Message.of("node.bus-only", "node", id));
         }
         return link;
     }
 
-    void close() {
+    public void close() {
         if (link != null) {
             link.close();
         }
     }
 
-    static Refusal unreachable(String id, Throwable cause) {
+    public static Refusal unreachable(String id, Throwable cause) {
         // Netty prefixes the reason with the name of the system call.
         String reason = String.valueOf(cause.getMessage()).replaceFirst("^.*failed with error\\(-?\\d+\\): ", "");
-        return new Refusal(502, "No answer from %s: %s".formatted(id, reason));
+        return new Refusal(502, Message.of("node.no-reply", "node", id, "error", reason));
     }
 }

@@ -11,6 +11,7 @@ import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
 import dev.vedette.console.settings.Settings;
+import dev.vedette.console.text.Message;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
@@ -54,9 +55,7 @@ public final class Nodes {
     }
 
     public Optional<NodeView> find(String id) {
-        return cluster.get().nodes().stream()
-                .filter(node -> node.id().equals(id))
-                .findFirst();
+        return cluster.get().node(id);
     }
 
     /** Returns the node with this ID; throws a {@link Refusal} if it is unknown. */
@@ -115,23 +114,29 @@ public final class Nodes {
         return opened.compose(session -> opened.compose(work).andThen(done -> session.close()));
     }
 
-    private Future<NodeSession> open(NodeView node) {
+    /** Returns the console's credentials for a node. */
+    public NodeLogin loginFor(NodeView node) {
         NodeLogins logins = options.logins();
-        NodeLogin login = Objects.requireNonNullElse(
+        return Objects.requireNonNullElse(
                 logins.nodes().get(node.address()),
                 node.role().equals("sentinel") ? logins.sentinels() : logins.servers());
+    }
+
+    /** Opens a session on a direct connection, which the caller must close. */
+    public Future<NodeSession> connect(NodeView node, NodeLogin login) {
+        Future<NodeSession> connected = connect(node.id(), node.address(), login);
+        return node.via() == NodeView.Via.BUS ? connected.compose(session -> identified(session, node)) : connected;
+    }
+
+    private Future<NodeSession> open(NodeView node) {
+        NodeLogin login = loginFor(node);
         return switch (node.via()) {
-            case POLL -> connect(node.id(), node.address(), login);
+            case POLL -> connect(node, login);
             case BUS ->
-                connect(node.id(), node.address(), login)
-                        .compose(session -> identified(session, node))
+                connect(node, login)
                         .otherwise(noConnection ->
                                 new NodeSession(node.id(), commands -> overBus(node, login, commands), null));
-            case MENTION ->
-                throw new Refusal(
-                        409,
-                        "%s is known from others only. Start the console with --sentinel or --node to reach it."
-                                .formatted(node.id()));
+            case MENTION -> throw new Refusal(409, Message.of("node.not-polled", "node", node.id()));
         };
     }
 
@@ -174,6 +179,6 @@ public final class Nodes {
     }
 
     private static Refusal unknown(String id) {
-        return new Refusal(404, "No node %s is known.".formatted(id));
+        return new Refusal(404, Message.of("node.unknown", "node", id));
     }
 }

@@ -31,6 +31,16 @@ public final class Replies {
         return index < array.elements().size() ? array.elements().get(index) : new Reply.Null(false);
     }
 
+    /** Returns the value with this name in an array of alternating names and values. */
+    public static Reply field(Reply array, String name) {
+        for (int i = 0; i < array.elements().size(); i += 2) {
+            if (bytes(at(array, i)).equals(name)) {
+                return at(array, i + 1);
+            }
+        }
+        return new Reply.Null(false);
+    }
+
     public static List<String> strings(Reply array) {
         return array.elements().stream().map(Replies::bytes).toList();
     }

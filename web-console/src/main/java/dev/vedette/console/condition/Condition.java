@@ -1,20 +1,45 @@
 package dev.vedette.console.condition;
 
+import dev.vedette.console.text.Message;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A problem or notice about the deployment.
  *
  * @param code a stable identifier of the rule, such as {@code master-silent}
  * @param title a few words
- * @param text one or two sentences; may quote text from nodes, so it must not be rendered as markup
+ * @param detail the cause
  * @param advice the remedy; empty if the operator can only wait
  * @param nodes IDs of the affected nodes
  */
-public record Condition(Severity severity, String code, String title, String text, String advice, List<String> nodes) {
-
+public record Condition(
+        Severity severity, String code, Message title, Message detail, Message advice, List<String> nodes) {
     public Condition {
         nodes = List.copyOf(nodes);
+    }
+
+    /**
+     * Creates a condition from the messages {@code CODE.title}, {@code CODE.detail} and {@code CODE.advice}. Besides the given parameters,
+     * they may use {@code nodes} and {@code count}.
+     */
+    static Condition of(Severity severity, String code, List<String> nodes, Object... parameters) {
+        return worded(severity, code, code, nodes, parameters);
+    }
+
+    /** Like {@link #of}, for a rule that has several wordings. */
+    static Condition worded(Severity severity, String code, String wording, List<String> nodes, Object... parameters) {
+        Object[] all = Stream.concat(
+                        Stream.of("nodes", Words.listed(nodes), "count", nodes.size()), Stream.of(parameters))
+                .toArray();
+        return new Condition(
+                severity,
+                code,
+                Message.of(wording + ".title", all),
+                Message.of(wording + ".detail", all),
+                Message.of(wording + ".advice", all),
+                nodes);
     }
 
     /** Ordered from most to least severe. */
@@ -23,7 +48,14 @@ public record Condition(Severity severity, String code, String title, String tex
         ALERT,
         /** The deployment works, but is degraded or would not survive another failure. */
         WARN,
-        /** Needs no action. */
-        INFO
+        /** The console cannot tell whether writes succeed or a failover is possible. */
+        UNKNOWN,
+        /** Needs no action; the deployment is still healthy. */
+        INFO;
+
+        /** Returns the name used in JSON. */
+        public String level() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 }

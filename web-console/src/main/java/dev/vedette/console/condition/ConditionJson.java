@@ -2,7 +2,7 @@ package dev.vedette.console.condition;
 
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.FamilyGroup;
-import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.text.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -16,13 +16,16 @@ public final class ConditionJson {
     private ConditionJson() {}
 
     public static JsonObject of(Condition condition) {
-        return new JsonObject()
-                .put("level", level(condition))
-                .put("code", condition.code())
-                .put("title", condition.title())
-                .put("detail", condition.text())
-                .put("advice", condition.advice())
-                .put("nodes", new JsonArray(condition.nodes()));
+        JsonObject json = JsonObject.of(
+                "level",
+                condition.severity().level(),
+                "code",
+                condition.code(),
+                "nodes",
+                new JsonArray(condition.nodes()));
+        condition.title().putInto(json, "title");
+        condition.detail().putInto(json, "detail");
+        return condition.advice().putInto(json, "advice");
     }
 
     /** Parses the output of {@link #of}; throws a runtime exception for any other shape. */
@@ -30,9 +33,9 @@ public final class ConditionJson {
         return new Condition(
                 Condition.Severity.valueOf(json.getString("level").toUpperCase(Locale.ROOT)),
                 Objects.requireNonNull(json.getString("code")),
-                json.getString("title", ""),
-                json.getString("detail", ""),
-                json.getString("advice", ""),
+                Message.read(json, "title"),
+                Message.read(json, "detail"),
+                Message.read(json, "advice"),
                 json.getJsonArray("nodes").stream().map(String::valueOf).toList());
     }
 
@@ -43,14 +46,17 @@ public final class ConditionJson {
             Optional<Condition> worst = conditions.stream()
                     .filter(condition -> concerns(condition, family))
                     .findFirst();
-            families.add(new JsonObject()
+            families.add(worst.map(Condition::title)
+                    .orElse(Message.NONE)
+                    .putInto(new JsonObject(), "title")
                     .put("name", family.name())
                     .put("master", family.master())
                     .put("guarded", family.guarded())
-                    .put("level", worst.map(ConditionJson::level).orElse("ok"))
-                    .put("title", worst.map(Condition::title).orElse(""))
-                    .put("members", ids(family.servers()))
-                    .put("sentinels", ids(family.sentinels())));
+                    .put(
+                            "level",
+                            worst.map(condition -> condition.severity().level()).orElse("ok"))
+                    .put("members", Words.ids(family.servers()))
+                    .put("sentinels", Words.ids(family.sentinels())));
         }
         return families;
     }
@@ -60,6 +66,9 @@ public final class ConditionJson {
      * master's group.
      */
     private static boolean concerns(Condition condition, FamilyGroup family) {
+        if (Conditions.OF_THE_CONSOLE.contains(condition.code())) {
+            return true;
+        }
         if (!condition.code().equals("sentinel-dissents")) {
             return condition.nodes().stream().anyMatch(family::has);
         }
@@ -68,13 +77,5 @@ public final class ConditionJson {
                 .flatMap(sentinel -> sentinel.sentinelViews().stream())
                 .anyMatch(sentinelView -> sentinelView.master().equals(family.name())
                         && !sentinelView.address().equals(family.master()));
-    }
-
-    private static String level(Condition condition) {
-        return condition.severity().name().toLowerCase(Locale.ROOT);
-    }
-
-    private static JsonArray ids(List<NodeView> nodes) {
-        return new JsonArray(nodes.stream().map(NodeView::id).toList());
     }
 }

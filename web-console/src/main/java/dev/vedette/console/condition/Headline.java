@@ -3,23 +3,22 @@ package dev.vedette.console.condition;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.Failover;
-import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.text.Message;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The summary at the top of the page. It shows the worst problem, or else a recent failover, or else the healthy state.
+ * The summary of the deployment: the worst problem, or else a recent failover, or else the healthy state.
  *
- * @param level {@code ok}, {@code info}, {@code warn} or {@code alert}
+ * @param level {@code ok} or {@code info} if the deployment is healthy; otherwise {@code unknown}, {@code warn} or {@code alert}
  * @param title a few words
  * @param detail one or two sentences
  * @param advice the remedy; may be empty
  * @param others the remaining conditions, most severe first
- * @param news the recent failover, if a problem occupies the title; otherwise empty
+ * @param news the recent failover, if there is one
  */
-public record Headline(String level, String title, String detail, String advice, List<Condition> others, String news) {
-
+public record Headline(
+        String level, Message title, Message detail, Message advice, List<Condition> others, Optional<Condition> news) {
     /** How long a finished failover stays in the headline. */
     static final long NEWS_MILLIS = 60_000;
 
@@ -28,96 +27,87 @@ public record Headline(String level, String title, String detail, String advice,
     }
 
     public static Headline of(ClusterView view) {
-        List<Condition> conditions = Conditions.of(view);
-        Optional<Headline> news = news(view);
+        return of(view, Conditions.of(view));
+    }
+
+    /** Summarizes the conditions of this view. */
+    public static Headline of(ClusterView view, List<Condition> conditions) {
+        Optional<Condition> news = news(view);
         if (!conditions.isEmpty() && conditions.getFirst().severity() != Severity.INFO) {
             Condition worst = conditions.getFirst();
             return new Headline(
-                    worst.severity().name().toLowerCase(Locale.ROOT),
+                    worst.severity().level(),
                     worst.title(),
-                    worst.text(),
+                    worst.detail(),
                     worst.advice(),
                     conditions.subList(1, conditions.size()),
-                    news.map(said -> said.title() + ": " + said.detail()).orElse(""));
+                    news);
         }
-        return news.map(said -> new Headline(said.level(), said.title(), said.detail(), "", conditions, ""))
-                .orElseGet(() -> calm(view, conditions));
-    }
-
-    private static Optional<Headline> news(ClusterView view) {
-        if (view.reach() != ClusterView.Reach.CONNECTED) {
-            return Optional.empty();
+        if (news.isPresent()) {
+            return new Headline("info", news.get().title(), news.get().detail(), Message.NONE, conditions, news);
         }
-        return view.failovers().stream()
-                .findFirst()
-                .filter(failover -> view.nowMillis() - failover.lastMillis() < NEWS_MILLIS)
-                .flatMap(failover -> switch (failover.phase()) {
-                    case DONE -> Optional.of(info("Failover complete", story(failover)));
-                    case CLEARED ->
-                        Optional.of(info(
-                                "False alarm",
-                                "The master " + failover.oldMaster() + " of '" + failover.master()
-                                        + "' answers again; nothing was changed."));
-                    default -> Optional.<Headline>empty();
-                });
+        Message counts = Message.of(
+                "healthy.detail",
+                "masters",
+                count(view, "master"),
+                "replicas",
+                count(view, "replica"),
+                "sentinels",
+                count(view, "sentinel"));
+        return new Headline(
+                conditions.isEmpty() ? "ok" : "info",
+                Message.of("healthy.title"),
+                counts,
+                Message.NONE,
+                conditions,
+                news);
     }
 
     /** Describes a completed failover: the new master, the cause, the downtime and any lost writes. */
-    public static String story(Failover failover) {
-        return failover.newMaster() + " has taken over from " + failover.oldMaster() + " as master of '"
-                + failover.master() + "', since " + failover.cause() + ". " + outage(failover);
+    public static Condition story(Failover failover) {
+        Message outage = failover.writersMillis() < 0
+                ? Message.of("failover.duration", "seconds", Words.seconds(failover.durationMillis()))
+                : Message.of("failover.outage", "seconds", Words.seconds(failover.writersMillis()));
+        Message lost = failover.lostWrites() == 0
+                ? Message.NONE
+                : Message.of("failover.lost", "writes", failover.lostWrites());
+        return Condition.of(
+                Severity.INFO,
+                "failover",
+                List.of(failover.newMaster(), failover.oldMaster()),
+                "new",
+                failover.newMaster(),
+                "old",
+                failover.oldMaster(),
+                "name",
+                failover.master(),
+                "cause",
+                failover.cause(),
+                "outage",
+                outage.and(lost));
     }
 
-    private static String outage(Failover failover) {
-        String lost = failover.lostWrites() == 0
-                ? ""
-                : " " + Words.count(failover.lostWrites(), "write was", "writes were") + " lost.";
-        return (failover.writersMillis() < 0
-                        ? "It took " + Words.seconds(failover.durationMillis()) + " from the first sign."
-                        : "Nothing could be written for " + Words.seconds(failover.writersMillis()) + " at most.")
-                + lost;
+    private static Optional<Condition> news(ClusterView view) {
+        return view.failovers().stream()
+                .findFirst()
+                .filter(failover -> view.reach() == ClusterView.Reach.CONNECTED
+                        && view.nowMillis() - failover.lastMillis() < NEWS_MILLIS)
+                .flatMap(failover -> switch (failover.phase()) {
+                    case DONE -> Optional.of(story(failover));
+                    case CLEARED ->
+                        Optional.of(Condition.of(
+                                Severity.INFO,
+                                "master-recovered",
+                                List.of(failover.oldMaster()),
+                                "name",
+                                failover.master()));
+                    default -> Optional.<Condition>empty();
+                });
     }
 
-    private static Headline info(String title, String detail) {
-        return new Headline("info", title, detail, "", List.of(), "");
-    }
-
-    private static Headline calm(ClusterView view, List<Condition> conditions) {
-        List<NodeView> nodes = view.nodes();
-        List<String> masters = ids(nodes, "master");
-        int replicas = ids(nodes, "replica").size();
-        int sentinels = ids(nodes, "sentinel").size();
-        boolean allReport = nodes.stream().noneMatch(node -> node.via() == NodeView.Via.MENTION);
-        return new Headline(
-                conditions.isEmpty() && !isUnsure(view, masters) ? "ok" : "info",
-                isUnsure(view, masters) ? "Listening" : allReport ? "All is well" : "All that report are well",
-                (masters.isEmpty()
-                                ? "No master has reported yet"
-                                : masters.size() == 1
-                                        ? masters.getFirst() + " is the master"
-                                        : masters.size() + " masters")
-                        + ", " + Words.count(replicas, "replica follows", "replicas follow")
-                        + (sentinels == 0
-                                ? "."
-                                : ", " + Words.count(sentinels, "sentinel", "sentinels") + " on watch."),
-                "",
-                conditions,
-                "");
-    }
-
-    /** Returns whether the console has too little information to call the deployment healthy. */
-    private static boolean isUnsure(ClusterView view, List<String> masters) {
-        return switch (view.reach()) {
-            case PROBING -> true;
-            case SETTLING -> masters.isEmpty() || view.nodes().stream().anyMatch(node -> !node.isKnownAlive());
-            default -> false;
-        };
-    }
-
-    private static List<String> ids(List<NodeView> nodes, String role) {
-        return nodes.stream()
+    private static long count(ClusterView view, String role) {
+        return view.nodes().stream()
                 .filter(node -> node.role().equals(role) && node.isKnownAlive())
-                .map(NodeView::id)
-                .toList();
+                .count();
     }
 }

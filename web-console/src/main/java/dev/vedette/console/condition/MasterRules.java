@@ -6,15 +6,13 @@ import dev.vedette.console.observe.ClusterView.Reach;
 import dev.vedette.console.observe.Failover;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.text.Message;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Checks that each replication group has exactly one reachable master. */
 final class MasterRules {
-
     private final ClusterView view;
     private final List<Condition> found = new ArrayList<>();
 
@@ -22,225 +20,206 @@ final class MasterRules {
         this.view = view;
     }
 
-    static List<Condition> of(ClusterView view) {
+    static List<Condition> of(ClusterView view, List<FamilyGroup> groups) {
         MasterRules rules = new MasterRules(view);
-        Set<String> explained = new HashSet<>();
-        for (ClusterView.Family family : view.families()) {
-            if (rules.failover(family.name()) || rules.silentMaster(family)) {
-                explained.add(family.master());
-            }
-        }
-        view.failovers().stream()
-                .filter(failover -> failover.phase().isRunning())
+        groups.stream().filter(FamilyGroup::guarded).forEach(rules::monitored);
+        // Events can arrive from sentinels that have not reported yet.
+        List<Failover> unmatched = view.failovers().stream()
                 .map(Failover::master)
                 .distinct()
                 .filter(name -> view.families().stream()
                         .noneMatch(family -> family.name().equals(name)))
-                .forEach(name -> {
-                    if (rules.failover(name)) {
-                        explained.add(name);
-                    }
-                });
-        if (explained.isEmpty()) {
-            rules.noMaster();
+                .flatMap(name -> rules
+                        .latestFailover(name)
+                        .filter(failover -> failover.phase().isRunning())
+                        .stream())
+                .toList();
+        unmatched.forEach(failover -> rules.progress(failover, Message.NONE));
+        if (view.reach() == Reach.CONNECTED) {
+            boolean anyMaster =
+                    view.nodes().stream().anyMatch(node -> node.role().equals("master") && node.isKnownAlive());
+            groups.stream().filter(group -> !group.guarded()).forEach(group -> rules.unmonitored(group, anyMaster));
         }
-        rules.unguardedMasters();
-        rules.replacedMasters();
         return rules.found;
     }
 
-    private boolean add(Severity severity, String code, String title, String text, String advice, List<String> nodes) {
-        return found.add(new Condition(severity, code, title, text, advice, nodes));
+    private Optional<Failover> latestFailover(String name) {
+        return view.failovers().stream()
+                .filter(failover -> failover.master().equals(name))
+                .findFirst();
     }
 
-    /** Reports a failover in progress for this master name; returns whether a condition was added. */
-    private boolean failover(String name) {
-        Optional<Failover> running = view.failovers().stream()
-                .filter(failover -> failover.master().equals(name))
-                .findFirst()
-                .filter(failover -> failover.phase().isRunning());
-        if (running.isEmpty()) {
-            return false;
+    private void monitored(FamilyGroup group) {
+        FailoverReadiness readiness = new FailoverReadiness(view, group);
+        Optional<Failover> running =
+                latestFailover(group.name()).filter(failover -> failover.phase().isRunning());
+        Optional<NodeView> master = view.node(group.master());
+        boolean connected = view.reach() == Reach.CONNECTED;
+        boolean lost = connected && master.filter(node -> !node.isKnownAlive()).isPresent();
+        boolean promoting = running.filter(failover -> failover.phase().compareTo(Failover.Phase.PROMOTING) >= 0)
+                .isPresent();
+        long suspecting = readiness.suspecting(group.master());
+        List<String> nodes = List.of(group.master());
+        // A replica whose link is up shows that only the console has lost the master.
+        boolean down = lost
+                && (suspecting > 0 || group.servers().stream().noneMatch(node -> isLinkedTo(node, group.master())));
+        Optional<FailoverReadiness.Obstacle> obstacle = down && !promoting ? readiness.obstacle() : Optional.empty();
+        if (obstacle.isPresent()) {
+            found.add(Condition.of(
+                    Severity.ALERT,
+                    "outage",
+                    nodes,
+                    "name",
+                    group.name(),
+                    "cause",
+                    obstacle.get().cause(),
+                    "advice",
+                    Message.of(
+                            obstacle.get().code().equals("no-quorum")
+                                    ? "outage.start-sentinels"
+                                    : "outage.start-replica",
+                            "master",
+                            group.master())));
+        } else if (running.isPresent() && (connected || running.get().phase() != Failover.Phase.SUSPECTED)) {
+            progress(running.get(), agreement(readiness, running.get().oldMaster()));
+        } else if (lost) {
+            boolean aborted = latestFailover(group.name())
+                    .filter(failover -> failover.phase() == Failover.Phase.ABORTED
+                            && failover.oldMaster().equals(group.master()))
+                    .isPresent();
+            unreachable(master.get(), aborted ? "master-silent.retry" : "master-silent.wait");
+        } else if (connected && suspecting > 0) {
+            suspected(group.name(), group.master(), agreement(readiness, group.master()));
+        } else if (master.filter(node -> !node.silent() && node.role().equals("replica"))
+                .isPresent()) {
+            found.add(Condition.of(Severity.WARN, "master-demoted", nodes, "name", group.name()));
         }
-        Failover failover = running.get();
-        String old = failover.oldMaster();
-        String quoted = "'" + name + "'";
-        String agree = agreement(failover);
-        List<String> nodes = List.of(old);
-        return switch (failover.phase()) {
-            case SUSPECTED ->
+        master.filter(node -> !node.silent() && node.role().equals("master"))
+                .ifPresent(node ->
+                        rivals(group, node, running.map(Failover::newMaster).orElse("")));
+    }
+
+    private static boolean isLinkedTo(NodeView replica, String master) {
+        return replica.isReporting()
+                && replica.following().master().equals(master)
+                && replica.following().link().equals("up");
+    }
+
+    private static Message agreement(FailoverReadiness readiness, String master) {
+        long suspecting = readiness.suspecting(master);
+        return suspecting == 0
+                ? Message.NONE
+                : Message.of(
+                        readiness.quorum() > 0 ? "agreement.with-quorum" : "agreement.count",
+                        "count",
+                        suspecting,
+                        "all",
+                        readiness.sentinels(),
+                        "quorum",
+                        readiness.quorum());
+    }
+
+    private void progress(Failover failover, Message agreement) {
+        List<String> old = List.of(failover.oldMaster());
+        Object[] parameters = {
+            "name",
+            failover.master(),
+            "agreement",
+            agreement,
+            "leader",
+            failover.leader(),
+            "replica",
+            failover.newMaster()
+        };
+        switch (failover.phase()) {
+            case SUSPECTED -> {
                 // While the console is partitioned, it knows only the suspicions of sentinels on its own side.
-                view.reach() == Reach.CONNECTED
-                        && add(
-                                isSilent(old) ? Severity.ALERT : Severity.WARN,
-                                "master-suspected",
-                                "Master under suspicion",
-                                old + ", master of " + quoted + ", does not answer." + agree,
-                                "Nothing happens before enough of them agree.",
-                                nodes);
-            case AGREED ->
-                add(
-                        Severity.ALERT,
-                        "master-down",
-                        "Master is down",
-                        old + ", master of " + quoted + ", is down: enough sentinels agree." + agree,
-                        "They now elect the one that leads the failover.",
-                        nodes);
-            case ELECTING ->
-                add(
-                        Severity.ALERT,
-                        "failover-election",
-                        "Election of a leader",
-                        "The sentinels vote for the one that replaces " + old + ", master of " + quoted + "." + agree,
-                        "",
-                        nodes);
+                if (view.reach() == Reach.CONNECTED) {
+                    suspected(failover.master(), failover.oldMaster(), agreement);
+                }
+            }
+            case AGREED -> found.add(Condition.of(Severity.ALERT, "master-down", old, parameters));
+            case ELECTING -> found.add(Condition.of(Severity.ALERT, "failover-election", old, parameters));
             case PROMOTING ->
-                add(
+                found.add(Condition.worded(
                         Severity.ALERT,
                         "failover-promotion",
-                        "Promoting a replica",
-                        "Sentinel " + failover.leader() + " leads the failover of " + quoted + ". "
-                                + (failover.newMaster().isEmpty()
-                                        ? "It looks for the best replica."
-                                        : "It makes " + failover.newMaster() + " the new master."),
-                        "",
-                        nodes);
+                        failover.newMaster().isEmpty() ? "failover-selection" : "failover-promotion",
+                        old,
+                        parameters));
             default ->
-                add(
-                        Severity.WARN,
-                        "failover-turning",
-                        "New master in place",
-                        failover.newMaster() + " is the new master of " + quoted
-                                + "; the remaining replicas and sentinels are turning to it.",
-                        "",
-                        List.of(failover.newMaster()));
-        };
-    }
-
-    private boolean isSilent(String id) {
-        return view.nodes().stream().anyMatch(node -> node.id().equals(id) && !node.isKnownAlive());
-    }
-
-    private String agreement(Failover failover) {
-        List<NodeView.SentinelView> sentinelViews = view.nodes().stream()
-                .filter(node -> !node.silent())
-                .flatMap(node -> node.sentinelViews().stream())
-                .filter(sentinelView -> sentinelView.master().equals(failover.master()))
-                .toList();
-        long suspecting = sentinelViews.stream()
-                .filter(sentinelView -> !sentinelView.status().equals("ok")
-                        && sentinelView.address().equals(failover.oldMaster()))
-                .count();
-        return suspecting > 0 ? " " + suspecting + " of " + sentinelViews.size() + " sentinels take it for down." : "";
-    }
-
-    /** Reports a monitored master that is unreachable; returns whether a condition was added. */
-    private boolean silentMaster(ClusterView.Family family) {
-        Optional<NodeView> master = view.nodes().stream()
-                .filter(node -> node.id().equals(family.master()) && !node.isKnownAlive())
-                .findFirst();
-        if (master.isEmpty() || view.reach() != Reach.CONNECTED) {
-            return false;
+                found.add(Condition.of(Severity.WARN, "failover-turning", List.of(failover.newMaster()), parameters));
         }
-        boolean givenUp = view.failovers().stream()
-                .filter(failover -> failover.master().equals(family.name()))
-                .findFirst()
-                .filter(failover -> failover.phase() == Failover.Phase.ABORTED
-                        && failover.oldMaster().equals(family.master()))
-                .isPresent();
-        return notAnswering(
-                master.get(),
-                ", master of '" + family.name() + "',",
-                givenUp
-                        ? "The last attempt to replace it was given up; the sentinels will try again. Their events say why."
-                        : "The sentinels replace it when enough of them find it down, too.");
     }
 
-    private boolean notAnswering(NodeView master, String what, String advice) {
-        return add(
+    private void suspected(String name, String master, Message agreement) {
+        boolean lost = view.node(master).filter(node -> !node.isKnownAlive()).isPresent();
+        found.add(Condition.worded(
+                lost ? Severity.ALERT : Severity.WARN,
+                "master-suspected",
+                lost ? "master-suspected" : "master-disputed",
+                List.of(master),
+                "name",
+                name,
+                "agreement",
+                agreement));
+    }
+
+    private void unreachable(NodeView master, String advice) {
+        found.add(Condition.of(
                 Severity.ALERT,
                 "master-silent",
-                "The master does not answer",
-                master.id() + what + " does not answer"
-                        + (master.problem().isEmpty() ? "" : " (" + master.problem() + ")")
-                        + ". Nothing can be written, unless it is only out of this console's reach.",
-                advice,
-                List.of(master.id()));
+                List.of(master.id()),
+                "error",
+                Words.lastError(master.problem()),
+                "advice",
+                Message.of(advice)));
     }
 
-    /** Reports that none of the known servers is a reachable master. */
-    private void noMaster() {
-        List<NodeView> servers = view.nodes().stream()
-                .filter(node -> !node.role().equals("sentinel"))
-                .toList();
-        boolean heard = servers.stream().anyMatch(node -> node.role().equals("master") && node.isKnownAlive());
-        boolean unknown = servers.stream().anyMatch(NodeView::refusesLogin);
-        if (servers.isEmpty() || heard || unknown || view.reach() != Reach.CONNECTED) {
+    /** A lone server that is gone while other masters run may have been retired, so {@link AbsenceRules} only warns about it. */
+    private void unmonitored(FamilyGroup group, boolean anyMaster) {
+        NodeView root = group.servers().getFirst();
+        boolean explained =
+                found.stream().anyMatch(condition -> condition.nodes().contains(root.id()));
+        boolean replaced = anyMaster
+                && view.failovers().stream()
+                        .anyMatch(failover -> failover.oldMaster().equals(root.id()));
+        if (explained || replaced || root.refusesLogin()) {
             return;
         }
-        Optional<NodeView> lost =
-                servers.stream().filter(node -> node.role().equals("master")).findFirst();
-        if (lost.isPresent()) {
-            unguarded(lost.get());
-            return;
+        boolean hasRunningServer = group.servers().stream().anyMatch(NodeView::isKnownAlive);
+        if (root.role().equals("master") && !root.isKnownAlive() && (!anyMaster || root.silent() && hasRunningServer)) {
+            unreachable(
+                    root,
+                    root.isClusterNode()
+                            ? "master-silent.cluster"
+                            : hasRunningServer ? "master-silent.promote" : "master-silent.start");
+        } else if (!root.role().equals("master") && (hasRunningServer || !anyMaster)) {
+            found.add(Condition.of(Severity.ALERT, "no-master", Words.ids(group.servers())));
         }
-        add(
-                Severity.ALERT,
-                "no-master",
-                "No master",
-                "No server is a master; nothing can be written.",
-                "Make one of them the master by REPLICAOF NO ONE, and have the others follow it.",
-                servers.stream().map(NodeView::id).toList());
     }
 
-    /**
-     * Reports each unreachable master that has no sentinels but still has running replicas, even if other groups are
-     * healthy.
-     */
-    private void unguardedMasters() {
-        for (FamilyGroup family : FamilyGroup.of(view)) {
-            if (family.guarded() || view.reach() != Reach.CONNECTED) {
+    /** Reports the group's other masters, except the replica that is being promoted. */
+    private void rivals(FamilyGroup group, NodeView master, String promoted) {
+        String history = master.info().text("master_replid");
+        for (NodeView node : group.servers()) {
+            if (!node.isReporting()
+                    || !node.role().equals("master")
+                    || node.id().equals(master.id())
+                    || node.id().equals(promoted)) {
                 continue;
             }
-            NodeView master = family.servers().getFirst();
-            boolean explained =
-                    found.stream().anyMatch(condition -> condition.nodes().contains(master.id()))
-                            || view.failovers().stream()
-                                    .anyMatch(failover -> failover.oldMaster().equals(master.id()));
-            if (!explained
-                    && master.role().equals("master")
-                    && master.silent()
-                    && !master.isKnownAlive()
-                    && family.servers().stream().anyMatch(NodeView::isKnownAlive)) {
-                unguarded(master);
-            }
+            boolean byHand =
+                    !history.isEmpty() && node.info().text("master_replid2").equals(history);
+            found.add(Condition.worded(
+                    Severity.WARN,
+                    "master-replaced",
+                    byHand ? "replica-promoted" : "master-replaced",
+                    List.of(node.id()),
+                    "master",
+                    master.id(),
+                    "address",
+                    master.id().replaceFirst(":(\\d+)$", " $1")));
         }
-    }
-
-    private void unguarded(NodeView master) {
-        notAnswering(master, ", the master,", "No sentinel guards it: promote a replica by REPLICAOF NO ONE.");
-    }
-
-    private void replacedMasters() {
-        List<NodeView> replaced = view.nodes().stream()
-                .filter(node -> !node.silent() && !node.replacedBy().isEmpty())
-                .toList();
-        if (replaced.isEmpty()) {
-            return;
-        }
-        NodeView first = replaced.getFirst();
-        List<String> ids = replaced.stream().map(NodeView::id).toList();
-        add(
-                Severity.WARN,
-                "master-replaced",
-                "A replaced master is back",
-                Words.listed(ids)
-                        + (ids.size() == 1
-                                ? " still thinks that it is master and takes"
-                                : " still think that they are master and take")
-                        + " writes, which will not last. The master is " + first.replacedBy() + ".",
-                "The sentinels make it a replica within seconds. If they do not: REPLICAOF "
-                        + first.replacedBy().replace(':', ' ') + " at it.",
-                ids);
     }
 }

@@ -1,9 +1,11 @@
 package dev.vedette.console.condition;
 
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.text.Message;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats lists, counts, durations and sizes for the texts of conditions. */
+/** Formats lists, durations and sizes for the texts of conditions. */
 final class Words {
 
     /** A list names at most this many nodes and gives a count for the rest. */
@@ -11,18 +13,32 @@ final class Words {
 
     private Words() {}
 
-    static String listed(List<String> ids) {
+    static Message listed(List<String> ids) {
+        if (ids.size() < 2) {
+            return Message.verbatim(String.join("", ids));
+        }
         return ids.size() <= NAMED_MAX
-                ? String.join(", ", ids)
-                : String.join(", ", ids.subList(0, NAMED_MAX)) + " and " + (ids.size() - NAMED_MAX) + " more";
+                ? Message.of(
+                        "text.list", "first", String.join(", ", ids.subList(0, ids.size() - 1)), "last", ids.getLast())
+                : Message.of(
+                        "text.long-list",
+                        "first",
+                        String.join(", ", ids.subList(0, NAMED_MAX)),
+                        "count",
+                        ids.size() - NAMED_MAX);
     }
 
-    static String count(long count, String one, String many) {
-        return count + " " + (count == 1 ? one : many);
+    static List<String> ids(List<NodeView> nodes) {
+        return nodes.stream().map(NodeView::id).toList();
+    }
+
+    /** Returns a failed poll's cause as a sentence, or an empty message. */
+    static Message lastError(String problem) {
+        return problem.isEmpty() ? Message.NONE : Message.of("text.last-error", "error", problem);
     }
 
     static String seconds(long millis) {
-        return (millis / 1000) + "." + (millis % 1000 / 100) + " s";
+        return (millis / 1000) + "." + (millis % 1000 / 100);
     }
 
     static String bytes(long bytes) {

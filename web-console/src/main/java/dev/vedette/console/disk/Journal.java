@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -59,12 +60,17 @@ public final class Journal {
 
     /** Appends an entry. The future also succeeds if the entry was dropped or the write failed. */
     public Future<Void> append(long atMillis, JsonObject entry) {
+        return append(atMillis, List.of(entry));
+    }
+
+    /** Like {@link #append(long, JsonObject)}, for several entries. */
+    public Future<Void> append(long atMillis, List<JsonObject> entries) {
         if (pending >= PENDING_MAX) {
             failed("the disk is too slow, so entries are dropped");
             return Future.succeededFuture();
         }
         pending++;
-        return vertx.executeBlocking(() -> write(atMillis, entry)).transform(done -> {
+        return vertx.executeBlocking(() -> write(atMillis, entries)).transform(done -> {
             pending--;
             if (done.failed()) {
                 failed(done.cause().toString());
@@ -75,7 +81,7 @@ public final class Journal {
         });
     }
 
-    private Path write(long atMillis, JsonObject entry) throws IOException {
+    private Path write(long atMillis, List<JsonObject> entries) throws IOException {
         long start = atMillis - atMillis % (keepMillis / SEGMENTS);
         Path file = directory.resolve(name + "-" + start + ".jsonl");
         if (!Files.exists(file)) {
@@ -83,7 +89,9 @@ public final class Journal {
                 Files.deleteIfExists(expired);
             }
         }
-        new JsonLines(file).append(entry, false);
+        for (JsonObject entry : entries) {
+            new JsonLines(file).append(entry, false);
+        }
         return file;
     }
 

@@ -35,8 +35,19 @@ final class Alerts {
             Set.of(MASTER_LOST, "master-suspected", "master-down", "failover-election", "failover-promotion");
 
     /** Problems that can be resolved while their node is still unreachable. */
-    private static final Set<String> ENDS_WITHOUT_NODE =
-            Set.of(MASTER_LOST, "writes-refused", "no-master", "no-quorum", "console-cut-off", "no-answer-yet");
+    private static final Set<String> ENDS_WITHOUT_NODE = Set.of(
+            MASTER_LOST,
+            "outage",
+            "writes-refused",
+            "writes-paused",
+            "quorum-blocked",
+            "no-master",
+            "no-quorum",
+            "no-candidate",
+            "cluster-down",
+            "slots-unassigned",
+            "console-cut-off",
+            "no-answer-yet");
 
     private record Problem(String code, String node) {}
 
@@ -67,7 +78,7 @@ final class Alerts {
     List<Alert> observe(ClusterView view) {
         long before = latestId;
         List<Condition> conditions = Conditions.of(view).stream()
-                .filter(condition -> condition.severity() != Condition.Severity.INFO
+                .filter(condition -> condition.severity().compareTo(Condition.Severity.WARN) <= 0
                         && !condition.code().equals("failover-turning"))
                 // Right after the console starts, no node has had time to report.
                 .filter(condition -> !view.nodes().isEmpty() || view.reach() == ClusterView.Reach.CONNECTED)
@@ -120,8 +131,11 @@ final class Alerts {
     private boolean mayPersist(Problem problem, ClusterView view) {
         return presentSince.containsKey(problem)
                 || view.reach() != ClusterView.Reach.CONNECTED
-                || problem.code().equals("writes-refused")
-                        && presentSince.containsKey(new Problem(MASTER_LOST, problem.node()))
+                || problem.code().equals(MASTER_LOST) && presentSince.containsKey(new Problem("outage", problem.node()))
+                || Set.of("writes-refused", "quorum-blocked", "no-quorum", "no-candidate")
+                                .contains(problem.code())
+                        && Stream.of(MASTER_LOST, "outage")
+                                .anyMatch(code -> presentSince.containsKey(new Problem(code, problem.node())))
                 || !ENDS_WITHOUT_NODE.contains(problem.code())
                         && view.nodes().stream()
                                 .anyMatch(node -> node.silent() && node.id().equals(problem.node()));
@@ -137,17 +151,7 @@ final class Alerts {
             boolean due =
                     failover.phase() == Failover.Phase.DONE && ageMillis >= RAISE_MILLIS && ageMillis < NEWS_MILLIS;
             if (due && announcedFailovers.add(failover.number()) && !wasAnnounced(failover)) {
-                add(
-                        Alert.Kind.FAILOVER,
-                        view.nowMillis(),
-                        failover.startedMillis(),
-                        new Condition(
-                                Condition.Severity.INFO,
-                                "failover",
-                                "Failover complete",
-                                Headline.story(failover),
-                                "",
-                                List.of(failover.newMaster(), failover.oldMaster())));
+                add(Alert.Kind.FAILOVER, view.nowMillis(), failover.startedMillis(), Headline.story(failover));
             }
         }
     }

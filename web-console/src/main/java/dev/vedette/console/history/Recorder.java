@@ -4,6 +4,8 @@ import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.disk.Journal;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.FailoverJson;
+import dev.vedette.console.observe.SeenEvent;
 import dev.vedette.console.outbound.HttpClients;
 import dev.vedette.console.settings.Settings;
 import io.vertx.core.Future;
@@ -14,7 +16,9 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +26,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records chart data and alerts, persists them and serves them.
+ * Records chart data, alerts and events, persists them and serves them.
  *
  * <pre>
  *   GET /api/history?seconds=SPAN&amp;from=MILLIS   one page of rows from the finest trend that covers the span
@@ -33,6 +37,7 @@ public final class Recorder {
 
     private static final String DIRECTORY = "console-history";
     private static final int PAGE_ROWS = 200;
+    private static final int RESTORED_EVENTS_MAX = 300;
 
     /** Ordered from the finest resolution to the coarsest. */
     private final List<Trend> trends = List.of(
@@ -44,8 +49,12 @@ public final class Recorder {
     private final Vertx vertx;
     private final Alerts alerts;
     private final @Nullable Journal alertJournal;
+    private final @Nullable Journal eventJournal;
     private final Future<HttpClient> webhookClient;
     private final List<Webhook> webhooks;
+
+    /** The sequence number of the first event that is not on disk yet. */
+    private long nextEvent;
 
     public Recorder(Vertx vertx, Settings options, long nowMillis, System.Logger log) {
         this.vertx = vertx;
@@ -58,6 +67,7 @@ public final class Recorder {
                 .toList();
         Path directory = options.besideHistory(DIRECTORY);
         this.alertJournal = directory == null ? null : new Journal(vertx, directory, "alerts", Alerts.KEEP_MILLIS, log);
+        this.eventJournal = directory == null ? null : new Journal(vertx, directory, "events", Alerts.KEEP_MILLIS, log);
         if (directory != null) {
             for (Trend trend : trends) {
                 journals.put(
@@ -73,25 +83,32 @@ public final class Recorder {
     }
 
     /**
-     * Loads the history of earlier runs. Must complete before any other call. Fails if a configured CA file for
+     * Loads the history of earlier runs, and returns their latest events for {@link ClusterState#restoreEvents}. Must complete before any other call. Fails if a configured CA file for
      * webhooks is unusable.
      */
-    public Future<Void> restore() {
-        return webhookClient.compose(ready -> replayJournals());
+    public Future<List<SeenEvent>> restore() {
+        return webhookClient.compose(ready -> replayJournals()).onSuccess(events -> nextEvent = events.size());
     }
 
-    private Future<Void> replayJournals() {
+    private Future<List<SeenEvent>> replayJournals() {
         return vertx.executeBlocking(() -> {
-                    // A trend's last, incomplete row was never written, so it is rebuilt from the finer trends.
-                    journals.forEach((trend, journal) ->
-                            journal.replay(row -> trends.subList(trends.indexOf(trend), trends.size())
-                                    .forEach(coarser -> coarser.restore(row))));
-                    if (alertJournal != null) {
-                        alertJournal.replay(entry -> alerts.restore(Alert.of(entry)));
+            // A trend's last, incomplete row was never written, so it is rebuilt from the finer trends.
+            journals.forEach((trend, journal) -> journal.replay(row ->
+                    trends.subList(trends.indexOf(trend), trends.size()).forEach(coarser -> coarser.restore(row))));
+            if (alertJournal != null) {
+                alertJournal.replay(entry -> alerts.restore(Alert.of(entry)));
+            }
+            Deque<SeenEvent> events = new ArrayDeque<>();
+            if (eventJournal != null) {
+                eventJournal.replay(entry -> {
+                    events.addLast(FailoverJson.readEvent(entry));
+                    if (events.size() > RESTORED_EVENTS_MAX) {
+                        events.removeFirst();
                     }
-                    return trends;
-                })
-                .mapEmpty();
+                });
+            }
+            return List.copyOf(events);
+        });
     }
 
     /** Records a view; call it once per second. Completes when the new entries have been written. */
@@ -110,7 +127,20 @@ public final class Recorder {
                 writes.add(alertJournal.append(view.nowMillis(), alert.json()));
             }
         }
+        writes.add(recordEvents(view));
         return Future.all(writes).mapEmpty();
+    }
+
+    /** Writes the view's new events. */
+    public Future<Void> recordEvents(ClusterView view) {
+        List<SeenEvent> fresh =
+                view.events().stream().filter(event -> event.seq() >= nextEvent).toList();
+        if (eventJournal == null || fresh.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        nextEvent = fresh.getLast().seq() + 1;
+        return eventJournal.append(
+                view.nowMillis(), fresh.stream().map(FailoverJson::of).toList());
     }
 
     public void mount(Api api) {

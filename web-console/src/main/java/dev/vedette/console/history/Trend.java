@@ -2,6 +2,7 @@ package dev.vedette.console.history;
 
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.info.InfoFields;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -20,10 +21,26 @@ import java.util.stream.IntStream;
  */
 final class Trend {
 
-    /** Limits the memory of all trends to about 30 MB. */
+    /** Limits the memory of all trends to about 60 MB. */
     static final int SERVERS_MAX = 200;
 
-    static final List<String> COLUMNS = List.of("ops", "memory", "lag", "clients", "keys", "offset");
+    /** The columns from {@code hits} on are cumulative counters, so their maximum is their last value, as of {@code reportedAt}. -1 means unknown. */
+    static final List<String> COLUMNS = List.of(
+            "ops",
+            "memory",
+            "lag",
+            "clients",
+            "keys",
+            "offset",
+            "hits",
+            "misses",
+            "evictions",
+            "inputBytes",
+            "outputBytes",
+            "cpuMillis",
+            "calls",
+            "commandMicros",
+            "reportedAt");
 
     private final long spanMillis;
     private final long stepMillis;
@@ -44,17 +61,8 @@ final class Trend {
         long nowMillis = view.nowMillis();
         rows.headMap(nowMillis - spanMillis - stepMillis).clear();
         for (NodeView node : view.nodes()) {
-            if (!node.silent()
-                    && node.via() != NodeView.Via.MENTION
-                    && !node.role().equals("sentinel")) {
-                add(nowMillis, node.id(), new long[] {
-                    node.opsPerSecond(),
-                    node.memoryBytes(),
-                    node.following().lagBytes(),
-                    node.clients(),
-                    node.keys(),
-                    node.offset()
-                });
+            if (node.isReporting() && !node.role().equals("sentinel")) {
+                add(nowMillis, node.id(), metrics(node));
             }
         }
         long before = openMillis;
@@ -62,6 +70,49 @@ final class Trend {
         return before == openMillis
                 ? Optional.empty()
                 : Optional.ofNullable(rows.get(before)).map(row -> json(before, row));
+    }
+
+    private static long[] metrics(NodeView node) {
+        InfoFields info = node.info();
+        // INFO is slow, and on an idle server the console's own calls would dominate the mean.
+        List<Map<String, String>> commands = info.sections().getOrDefault("Commandstats", Map.of()).entrySet().stream()
+                .filter(field -> !field.getKey().equals("cmdstat_info"))
+                .map(field -> InfoFields.parts(field.getValue()))
+                .toList();
+        return new long[] {
+            node.opsPerSecond(),
+            node.memoryBytes(),
+            node.following().lagBytes(),
+            node.clients(),
+            node.keys(),
+            node.offset(),
+            info.number("keyspace_hits", -1),
+            info.number("keyspace_misses", -1),
+            info.number("evicted_keys", -1),
+            info.number("total_net_input_bytes", -1),
+            info.number("total_net_output_bytes", -1),
+            cpuMillis(info),
+            sum(commands, "calls"),
+            sum(commands, "usec"),
+            node.seenMillis()
+        };
+    }
+
+    private static long cpuMillis(InfoFields info) {
+        try {
+            return Math.round(1000
+                    * (Double.parseDouble(info.text("used_cpu_sys")) + Double.parseDouble(info.text("used_cpu_user"))));
+        } catch (NumberFormatException absent) {
+            return -1;
+        }
+    }
+
+    private static long sum(List<Map<String, String>> commands, String field) {
+        return commands.isEmpty()
+                ? -1
+                : commands.stream()
+                        .mapToLong(command -> InfoFields.whole(command.getOrDefault(field, ""), 0))
+                        .sum();
     }
 
     /** Merges a stored row of this trend or a finer one; throws if the row is malformed. */
@@ -72,7 +123,10 @@ final class Trend {
                     row.getLong("at"),
                     id.intern(),
                     IntStream.range(0, COLUMNS.size())
-                            .mapToLong(nodes.getJsonArray(id)::getLong)
+                            // Rows from older versions have fewer columns.
+                            .mapToLong(i -> i < nodes.getJsonArray(id).size()
+                                    ? nodes.getJsonArray(id).getLong(i)
+                                    : -1)
                             .toArray());
         }
     }

@@ -14,7 +14,7 @@ import java.util.Deque;
 import javax.net.ssl.SSLException;
 
 /**
- * Posts alerts to a URL, in order. Failed requests are retried with exponential backoff, so a receiver may see an ID
+ * Posts alerts to a URL, in order. Failed requests are retried with exponential backoff or after Retry-After, so a receiver may see an ID
  * twice. The log shows only the host, because the rest of a webhook URL is often secret.
  */
 final class Webhook {
@@ -23,6 +23,8 @@ final class Webhook {
     private static final long TIMEOUT_MILLIS = 10_000;
     private static final long PAUSE_MILLIS_MIN = 500;
     private static final long PAUSE_MILLIS_MAX = 30_000;
+
+    private record Response(int status, long retryAfterMillis) {}
 
     private final Vertx vertx;
     private final Future<HttpClient> client;
@@ -57,17 +59,19 @@ final class Webhook {
 
     private void deliver(Alert alert, long pauseMillis) {
         post(alert).onComplete(done -> {
-            if (done.failed() || done.result() >= 500 || done.result() == 408 || done.result() == 429) {
+            int status = done.failed() ? 0 : done.result().status();
+            if (done.failed() || status >= 500 || status == 408 || status == 429) {
                 if (pauseMillis == PAUSE_MILLIS_MIN) {
-                    warn("failed ("
-                            + (done.failed() ? reason(done.cause()) : "status " + done.result())
-                            + "); retrying");
+                    warn("failed (" + (done.failed() ? reason(done.cause()) : "status " + status) + "); retrying");
                 }
-                vertx.setTimer(pauseMillis, fired -> deliver(alert, Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX)));
+                long delayMillis = done.failed()
+                        ? pauseMillis
+                        : Math.max(pauseMillis, done.result().retryAfterMillis());
+                vertx.setTimer(delayMillis, fired -> deliver(alert, Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX)));
                 return;
             }
-            if (done.result() >= 300) {
-                warn("refused alert " + alert.id() + " with status " + done.result());
+            if (status >= 300) {
+                warn("refused alert " + alert.id() + " with status " + status);
             }
             next();
         });
@@ -80,7 +84,7 @@ final class Webhook {
                 : failure.getClass().getSimpleName();
     }
 
-    private Future<Integer> post(Alert alert) {
+    private Future<Response> post(Alert alert) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.POST)
                 .setAbsoluteURI(url.toString())
@@ -98,18 +102,23 @@ final class Webhook {
                 .compose(request -> request.send(
                                 alert.json().put("text", text(alert)).toBuffer())
                         .map(response -> {
-                            // Only the status matters. Close the connection, so that an endless body cannot keep it
+                            // Only the head matters. Close the connection, so that an endless body cannot keep it
                             // open.
                             response.exceptionHandler(closed -> {});
                             request.connection().close();
-                            return response.statusCode();
+                            return new Response(
+                                    response.statusCode(),
+                                    RetryAfter.millis(
+                                            response.getHeader("Retry-After"),
+                                            response.getHeader("Date"),
+                                            System.currentTimeMillis()));
                         }));
     }
 
     /** Formats one line for chat services. Escapes angle brackets, which they would interpret as links and mentions. */
     private static String text(Alert alert) {
         String line = (alert.kind() == Alert.Kind.RESOLVED ? "Resolved: " : "")
-                + alert.condition().title() + ". " + alert.condition().text();
+                + alert.condition().title() + ". " + alert.condition().detail();
         return line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 

@@ -1,5 +1,5 @@
 /**
- * History that survives a restart: one day of chart data and one week of alerts.
+ * History that survives a restart: one day of chart data and one week of alerts and events.
  *
  * <p>In: a view of all nodes every second, which also supplies the time. Out: JSON for the page, journal entries and
  * webhook requests. The console's event loop owns the state.

@@ -6,6 +6,7 @@ import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.Replies;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -60,7 +61,8 @@ public final class Clients {
                 Escapes.bytes(request.text("addr")));
         return nodes.with(request, node -> node.audited(request, command)).map(killed -> {
             if (Replies.number(killed) == 0) {
-                throw new Refusal(404, "That client has already gone.");
+                request.audit(request.text("node"), command, "refused: missing");
+                throw new Refusal(404, Message.of("client.gone"));
             }
             return JsonObject.of("sent", CommandText.of(command));
         });

@@ -3,6 +3,7 @@ package dev.vedette.console.keys;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
+import dev.vedette.console.text.Message;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -15,14 +16,16 @@ import java.util.stream.Stream;
  * fails on any busy hash.
  *
  * @param command the command to send, one byte per char
- * @param unchanged the error message for a reply of 0 or nil; empty if such a reply means success
+ * @param unchanged the reason for a reply of 0 or nil, as in the audit log and in the message codes {@code edit.REASON}; empty if such a reply means success
  */
 record Edit(List<String> command, String unchanged) {
 
-    private static final String STALE =
-            "The value has changed since it was read. Nothing was written; reload it first.";
-    private static final String GONE = "It no longer exists.";
-    private static final String TAKEN = "It exists already. Nothing was written.";
+    /** The reply of HEXPIRE and HPERSIST for a missing field. */
+    static final long NO_SUCH_FIELD = -2;
+
+    private static final String STALE = "changed";
+    private static final String GONE = "missing";
+    private static final String TAKEN = "exists";
 
     /** Builds the edit from the request's {@code action}, {@code type}, {@code key}, {@code name} and {@code value}. */
     static Edit of(ApiRequest request) {
@@ -39,6 +42,15 @@ record Edit(List<String> command, String unchanged) {
                 yield seconds == 0
                         ? new Edit(List.of("PERSIST", key), "")
                         : new Edit(List.of("EXPIRE", key, Long.toString(seconds)), GONE);
+            }
+            case "expire-field" -> {
+                long seconds = request.number("seconds", 0, 1, Integer.MAX_VALUE);
+                String name = field(request, "name");
+                yield new Edit(
+                        seconds == 0
+                                ? List.of("HPERSIST", key, "FIELDS", "1", name)
+                                : List.of("HEXPIRE", key, Long.toString(seconds), "FIELDS", "1", name),
+                        GONE);
             }
             default -> throw unknown();
         };
@@ -74,7 +86,7 @@ record Edit(List<String> command, String unchanged) {
     private static Stream<String> streamField(String line) {
         String[] pair = line.split(" ?= ?", 2);
         if (pair.length != 2) {
-            throw new Refusal(400, "Write each field of the entry on its own line, as name = value.");
+            throw new Refusal(400, Message.of("edit.bad-fields"));
         }
         return Stream.of(pair).map(Escapes::bytes);
     }
@@ -168,10 +180,10 @@ record Edit(List<String> command, String unchanged) {
         if (request.body().getValue(name) instanceof String text) {
             return Escapes.bytes(text);
         }
-        throw new Refusal(400, "The request lacks the field %s.".formatted(name));
+        throw new Refusal(400, Message.of("request.missing-field", "name", name));
     }
 
     private static Refusal unknown() {
-        return new Refusal(400, "There is no such edit.");
+        return new Refusal(400, Message.of("edit.unknown"));
     }
 }

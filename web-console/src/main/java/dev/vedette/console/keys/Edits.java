@@ -3,14 +3,24 @@ package dev.vedette.console.keys;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.CommandText;
+import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.Replies;
+import dev.vedette.console.text.Message;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Applies an edit on the requested node, provided that the node is still a master. */
+/** Applies edits on the requested node, provided that the node is still a master. The audit log gets the outcome of every edit that changed nothing. */
 public final class Edits {
+    private static final int DELETED_AT_ONCE_MAX = 1000;
 
     private final Nodes nodes;
 
@@ -21,20 +31,76 @@ public final class Edits {
     /** Applies the edit and returns the command that was sent. */
     public Future<JsonObject> apply(ApiRequest request) {
         Edit edit = Edit.of(request);
-        long database = Nodes.database(request);
+        return onMaster(request, edit.command(), node -> node.call(edit.command()))
+                .compose(reply -> {
+                    boolean unchanged = reply instanceof Reply.Null
+                            || Replies.number(reply) == 0
+                            || Replies.number(Replies.at(reply, 0)) == Edit.NO_SUCH_FIELD;
+                    if (unchanged && !edit.unchanged().isEmpty()) {
+                        return refuse(
+                                request,
+                                edit.command(),
+                                edit.unchanged(),
+                                new Refusal(409, Message.of("edit." + edit.unchanged())));
+                    }
+                    return Future.succeededFuture(JsonObject.of("sent", CommandText.of(edit.command())));
+                });
+    }
+
+    /** Deletes the request's {@code keys}, and returns how many existed. Sends one UNLINK per key, as cluster mode requires. */
+    public Future<JsonObject> deleteAll(ApiRequest request) {
+        if (!(request.body().getValue("keys") instanceof JsonArray names)
+                || names.isEmpty()
+                || names.size() > DELETED_AT_ONCE_MAX
+                || !names.stream().allMatch(String.class::isInstance)) {
+            throw new Refusal(400, Message.of("edit.bad-keys", "max", DELETED_AT_ONCE_MAX));
+        }
+        List<String> keys =
+                names.stream().map(name -> Escapes.bytes((String) name)).toList();
+        return onMaster(
+                        request,
+                        Stream.concat(Stream.of("UNLINK"), keys.stream()).toList(),
+                        node -> node.pipeline(keys.stream()
+                                        .map(key -> List.of("UNLINK", key))
+                                        .toList())
+                                .map(replies -> replies.stream()
+                                        .filter(Reply::isError)
+                                        .findFirst()
+                                        .orElseGet(() -> new Reply.Int(replies.stream()
+                                                .mapToLong(Replies::number)
+                                                .sum()))))
+                .map(deleted -> JsonObject.of("deleted", Replies.number(deleted)));
+    }
+
+    private Future<Reply> onMaster(
+            ApiRequest request, List<String> command, Function<NodeSession, Future<Reply>> send) {
+        String target = target(request);
+        AtomicBoolean checked = new AtomicBoolean();
         return nodes.with(
                         request,
-                        node -> node.requireMaster()
-                                .compose(master -> request.audited(
-                                        database == 0 ? node.id() : node.id() + "/" + database,
-                                        edit.command(),
-                                        () -> node.call(edit.command())))
-                                .map(node::unlessError))
-                .map(reply -> {
-                    if (!edit.unchanged().isEmpty() && (reply instanceof Reply.Null || Replies.number(reply) == 0)) {
-                        throw new Refusal(409, edit.unchanged());
-                    }
-                    return JsonObject.of("sent", CommandText.of(edit.command()));
-                });
+                        node -> node.requireMaster().compose(master -> {
+                            checked.set(true);
+                            return request.audited(target, command, () -> send.apply(node))
+                                    .map(node::unlessError);
+                        }))
+                .recover(cause -> checked.get() || !(cause instanceof Refusal refusal)
+                        ? Future.failedFuture(cause)
+                        : refuse(
+                                request,
+                                command,
+                                Refusal.reasonOf(refusal).code().equals("node.not-master")
+                                        ? "not-master"
+                                        : "unavailable",
+                                refusal));
+    }
+
+    private static <T> Future<T> refuse(ApiRequest request, List<String> command, String reason, Refusal refusal) {
+        return request.audit(target(request), command, "refused: " + reason)
+                .transform(recorded -> Future.failedFuture(refusal));
+    }
+
+    private static String target(ApiRequest request) {
+        String node = Escapes.abbreviated(ByteText.encode(request.text("node")), 300);
+        return Nodes.database(request) == 0 ? node : node + "/" + Nodes.database(request);
     }
 }

@@ -5,18 +5,21 @@ import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Replies;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** One step of a SCAN through the keys that start with a request's {@code prefix}. */
+/** One step of a SCAN through the keys that start with a request's {@code prefix}, continue as its glob {@code match}, and have its {@code type}. */
 final class KeyScan {
 
     private static final int ROUNDS_MAX = 50;
 
     private final String prefix;
     private final String separator;
+    private final String glob;
+    private final String type;
     private final Set<String> keys = new TreeSet<>();
     private String cursor;
     private int rounds;
@@ -24,6 +27,8 @@ final class KeyScan {
     KeyScan(ApiRequest request) {
         prefix = Escapes.bytes(request.text("prefix"));
         separator = request.text("separator").isEmpty() ? ":" : Escapes.bytes(request.text("separator"));
+        glob = Escapes.bytes(request.text("match"));
+        type = Escapes.bytes(request.text("type"));
         cursor = request.text("cursor").isEmpty() ? "0" : Escapes.bytes(request.text("cursor"));
     }
 
@@ -32,8 +37,12 @@ final class KeyScan {
      * were made.
      */
     Future<List<String>> run(NodeSession node, long wanted, Predicate<String> counts) {
-        String pattern = prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + "*";
-        return node.ask("SCAN", cursor, "MATCH", pattern, "COUNT", "500").compose(reply -> {
+        String pattern = prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + (glob.isEmpty() ? "*" : glob);
+        List<String> command = new ArrayList<>(List.of("SCAN", cursor, "MATCH", pattern, "COUNT", "500"));
+        if (!type.isEmpty()) {
+            command.addAll(List.of("TYPE", type));
+        }
+        return node.call(command).map(node::unlessError).compose(reply -> {
             cursor = Replies.bytes(Replies.at(reply, 0));
             List<String> found = Replies.strings(Replies.at(reply, 1));
             keys.addAll(found);
@@ -50,10 +59,10 @@ final class KeyScan {
     }
 
     /**
-     * Returns the key up to and including the first separator after the prefix; empty if there is no such separator.
+     * Returns the key up to and including the first separator after the prefix; empty if there is no such separator. The matches of a glob are not grouped.
      */
     String group(String key) {
         int at = key.indexOf(separator, prefix.length());
-        return at < 0 ? "" : key.substring(0, at + separator.length());
+        return at < 0 || !glob.isEmpty() ? "" : key.substring(0, at + separator.length());
     }
 }

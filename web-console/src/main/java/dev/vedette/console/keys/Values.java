@@ -6,6 +6,7 @@ import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.Replies;
+import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -32,6 +33,8 @@ import java.util.stream.IntStream;
  *   zset     member        score                rank; of ZSCAN with a pattern
  *   stream   entry id      fields and values    entry id
  * </pre>
+ *
+ * Hash rows also have a {@code ttl} if the server supports field expiration. With {@code whole}, as for an export, pages are larger and no element is truncated.
  */
 public final class Values {
 
@@ -39,6 +42,8 @@ public final class Values {
     static final int PIECE_BYTES = 32 << 10;
 
     private static final int ROWS = 50;
+    private static final int WHOLE_ROWS = 500;
+    private static final int WHOLE_PIECE_BYTES = 4 << 20;
     private static final int SCAN_ROUNDS_MAX = 200;
     private static final Map<String, String> LENGTH_COMMANDS = Map.of(
             "string", "STRLEN", "list", "LLEN", "hash", "HLEN", "set", "SCARD", "zset", "ZCARD", "stream", "XLEN");
@@ -51,6 +56,7 @@ public final class Values {
     private final String cursor;
     private final String pattern;
     private final int rows;
+    private final boolean whole;
 
     private Values(NodeSession node, ApiRequest request) {
         this.node = node;
@@ -58,7 +64,9 @@ public final class Values {
         this.key = Escapes.bytes(request.text("key"));
         this.cursor = request.text("cursor").isEmpty() ? "0" : Escapes.bytes(request.text("cursor"));
         this.pattern = request.text("match").isEmpty() ? "*" : Escapes.bytes(request.text("match"));
-        this.rows = (int) request.number("rows", ROWS, 1, ROWS);
+        this.whole = request.flag("whole");
+        int rowsMax = whole ? WHOLE_ROWS : ROWS;
+        this.rows = (int) request.number("rows", rowsMax, 1, rowsMax);
     }
 
     /**
@@ -71,7 +79,7 @@ public final class Values {
     private Future<JsonObject> read() {
         return KeyFacts.of(node, List.of(key)).compose(found -> {
             if (found.isEmpty()) {
-                throw new Refusal(404, "%s has no such key.".formatted(node.id()));
+                throw new Refusal(404, Message.of("key.missing", "node", node.id()));
             }
             KeyFacts facts = found.getFirst();
             String lengthCommand = LENGTH_COMMANDS.get(facts.type());
@@ -91,9 +99,13 @@ public final class Values {
     private Future<Page> page(String type, long length) {
         return switch (type) {
             case "string" ->
-                range(List.of("GETRANGE"), PIECE_BYTES, length, reply -> List.of(row(cursor, Replies.bytes(reply))));
+                range(
+                        List.of("GETRANGE"),
+                        whole ? WHOLE_PIECE_BYTES : PIECE_BYTES,
+                        length,
+                        reply -> List.of(row(cursor, Replies.bytes(reply))));
             case "list" -> range(List.of("LRANGE"), rows, length, this::indexed);
-            case "hash" -> scan("HSCAN", cursor, 1, Values::paired);
+            case "hash" -> scan("HSCAN", cursor, 1, this::paired).compose(this::withFieldTtls);
             case "set" ->
                 scan(
                         "SSCAN",
@@ -104,11 +116,29 @@ public final class Values {
                                 .toList());
             case "zset" ->
                 pattern.equals("*")
-                        ? range(List.of("ZRANGE", "WITHSCORES"), rows, length, Values::paired)
-                        : scan("ZSCAN", cursor, 1, Values::paired);
+                        ? range(List.of("ZRANGE", "WITHSCORES"), rows, length, this::paired)
+                        : scan("ZSCAN", cursor, 1, this::paired);
             case "stream" -> entries();
             default -> throw new IllegalArgumentException(type);
         };
+    }
+
+    /** Adds each field's TTL in milliseconds, or -1. A server without HPTTL replies with an error, and the rows stay as they are. */
+    private Future<Page> withFieldTtls(Page page) {
+        List<JsonObject> named = page.rows().stream()
+                .filter(row -> whole || row.getString("name").length() < PIECE_BYTES)
+                .toList();
+        if (named.isEmpty()) {
+            return Future.succeededFuture(page);
+        }
+        List<String> command = new ArrayList<>(List.of("HPTTL", key, "FIELDS", Integer.toString(named.size())));
+        named.forEach(row -> command.add(Escapes.bytes(row.getString("name"))));
+        return node.call(command).map(ttls -> {
+            for (int i = 0; i < Math.min(named.size(), ttls.elements().size()); i++) {
+                named.get(i).put("ttl", Math.max(-1, Replies.number(Replies.at(ttls, i))));
+            }
+            return page;
+        });
     }
 
     private long position() {
@@ -139,17 +169,18 @@ public final class Values {
     private Future<Page> entries() {
         return node.ask("XRANGE", key, cursor, "+", "COUNT", Integer.toString(rows + 1))
                 .map(reply -> new Page(
-                        reply.elements().stream().limit(rows).map(Values::entry).toList(),
+                        reply.elements().stream().limit(rows).map(this::entry).toList(),
                         Replies.bytes(Replies.at(Replies.at(reply, rows), 0))));
     }
 
-    private static JsonObject entry(Reply entry) {
+    private JsonObject entry(Reply entry) {
         List<String> words = Replies.strings(Replies.at(entry, 1));
         return row(
-                Replies.bytes(Replies.at(entry, 0)),
-                IntStream.range(0, words.size() / 2)
-                        .mapToObj(i -> words.get(2 * i) + " = " + words.get(2 * i + 1))
-                        .collect(Collectors.joining("\n")));
+                        Replies.bytes(Replies.at(entry, 0)),
+                        IntStream.range(0, words.size() / 2)
+                                .mapToObj(i -> words.get(2 * i) + " = " + words.get(2 * i + 1))
+                                .collect(Collectors.joining("\n")))
+                .put("fields", whole ? words.stream().map(Escapes::text).toList() : null);
     }
 
     private List<JsonObject> indexed(Reply reply) {
@@ -159,17 +190,18 @@ public final class Values {
                 .toList();
     }
 
-    private static List<JsonObject> paired(Reply reply) {
+    private List<JsonObject> paired(Reply reply) {
         return Replies.pairs(reply).entrySet().stream()
                 .map(pair -> row(pair.getKey(), pair.getValue()))
                 .toList();
     }
 
-    private static JsonObject row(String name, String value) {
+    private JsonObject row(String name, String value) {
+        int bytesMax = whole ? Integer.MAX_VALUE : PIECE_BYTES;
         return new JsonObject()
-                .put("name", Escapes.abbreviated(name, PIECE_BYTES))
-                .put("value", Escapes.text(value.substring(0, Math.min(value.length(), PIECE_BYTES))))
-                .put("cut", name.length() > PIECE_BYTES || value.length() > PIECE_BYTES)
+                .put("name", Escapes.abbreviated(name, bytesMax))
+                .put("value", Escapes.text(value.substring(0, Math.min(value.length(), bytesMax))))
+                .put("cut", name.length() > bytesMax || value.length() > bytesMax)
                 .put("digest", sha1(value));
     }
 

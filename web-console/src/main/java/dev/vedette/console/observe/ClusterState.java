@@ -1,16 +1,19 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.bus.MasterSwitched;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +66,9 @@ public final class ClusterState {
     private final Reachability reachability;
     private final Masters masters = new Masters();
     private final Map<String, SentinelPoller.MemberList> memberLists = new HashMap<>();
+
+    /** Master names whose member list is outdated, because the latest query failed. */
+    private final Set<String> outdatedLists = new HashSet<>();
 
     /**
      * Creates an empty model.
@@ -130,7 +136,7 @@ public final class ClusterState {
         }
         if (first) {
             if (nowMillis - startedMillis > WARM_UP_MILLIS) {
-                events.recordConsoleEvent(nowMillis, "joined", id + " reports for the first time.");
+                events.recordConsoleEvent(nowMillis, "joined", Message.of("event.joined", "node", id));
             }
             return;
         }
@@ -160,7 +166,7 @@ public final class ClusterState {
         }
         if (!nodes.containsKey(id)
                 && nodes.size() < NODES_MAX
-                && listedBySentinels(nowMillis).contains(id)) {
+                && listed(nowMillis).contains(id)) {
             boolean sentinel = memberLists.values().stream()
                     .flatMap(memberList -> memberList.sentinels().stream())
                     .anyMatch(entry -> entry.id().equals(id));
@@ -191,15 +197,62 @@ public final class ClusterState {
         TrackedNode node = nodes.get(id);
         if (node != null) {
             node.pausedUntilMillis = forMillis == 0 ? 0 : Math.max(node.pausedUntilMillis, nowMillis + forMillis);
+            node.holdsWrites &= forMillis > 0;
         }
     }
 
     /** Records a sentinel's list of a replication group's members. */
     public void recordMemberList(SentinelPoller.MemberList memberList, long nowMillis) {
+        outdatedLists.remove(memberList.name());
         masters.announced(memberList.name(), memberList.master(), memberList.epoch(), nowMillis);
         if (memberLists.size() < Masters.NAMES_MAX || memberLists.containsKey(memberList.name())) {
             memberLists.put(memberList.name(), memberList);
         }
+    }
+
+    /** Records that no sentinel returned the members of a replication group. */
+    public void memberListFailed(String name) {
+        if (memberLists.containsKey(name)) {
+            outdatedLists.add(name);
+        }
+    }
+
+    /** Records the result of a node's additional queries. */
+    public void probed(String id, Probed probed) {
+        TrackedNode node = nodes.get(id);
+        if (node != null) {
+            node.probed = probed;
+        }
+    }
+
+    /** Records whether a node holds writes, whoever paused them. */
+    public void holdsWrites(String id, boolean holds) {
+        TrackedNode node = nodes.get(id);
+        if (node != null) {
+            node.holdsWrites = holds;
+        }
+    }
+
+    /** Records that a user is about to start a failover of a master, given by its ID or its master name. */
+    public void failoverRequested(String master, String user, long nowMillis) {
+        failoverLog.recordRequest(master, user, nowMillis);
+    }
+
+    /** Returns the addresses of the nodes that servers in cluster mode list, except those that report on the event bus. */
+    public List<String> listedByShardMaps(long nowMillis) {
+        return nodes.values().stream()
+                .flatMap(node -> Stream.ofNullable(node.probed.shards()))
+                .flatMap(ShardMap::ids)
+                .distinct()
+                .filter(id -> !isOnBus(id, nowMillis))
+                .limit(NODES_MAX)
+                .toList();
+    }
+
+    /** Returns the nodes that are polled only because other nodes list them. */
+    private List<String> listed(long nowMillis) {
+        return Stream.concat(listedBySentinels(nowMillis).stream(), listedByShardMaps(nowMillis).stream())
+                .toList();
     }
 
     /** Returns the addresses of the nodes that sentinels list, except those that report on the event bus. */
@@ -229,10 +282,10 @@ public final class ClusterState {
         for (TrackedNode node : nodes.values()) {
             if (!node.silent && isSilent(node, nowMillis)) {
                 node.silent = true;
-                events.recordConsoleEvent(nowMillis, "silent", node.label() + " has gone silent.");
+                events.recordConsoleEvent(nowMillis, "silent", Message.of("event.silent", "instance", node.label()));
             }
         }
-        List<String> listed = listedBySentinels(nowMillis);
+        List<String> listed = listed(nowMillis);
         nodes.values()
                 .removeIf(node -> !node.expected
                         && node.silent
@@ -247,6 +300,11 @@ public final class ClusterState {
     /** Restores the failover history of an earlier run. */
     public void restore(List<Failover> failovers) {
         failoverLog.restore(failovers);
+    }
+
+    /** Restores the events of an earlier run, oldest first, and numbers them from 0. */
+    public void restoreEvents(List<SeenEvent> earlier) {
+        events.restore(earlier);
     }
 
     /** Returns a node's recent samples, or null if the node is unknown. */
@@ -274,11 +332,11 @@ public final class ClusterState {
     private ClusterView.Family family(String name, String master) {
         SentinelPoller.MemberList memberList = memberLists.get(name);
         return memberList == null
-                ? new ClusterView.Family(name, master, "")
+                ? new ClusterView.Family(name, master, null, Set.of())
                 : new ClusterView.Family(
                         name,
                         master,
-                        memberList.quorumProblem(),
+                        outdatedLists.contains(name) ? null : memberList,
                         Set.copyOf(memberList.ids().toList()));
     }
 
@@ -299,6 +357,10 @@ public final class ClusterState {
         if (node.info.text("role").equals("master") && !handsOver && node.refusedMillis != nowMillis) {
             failoverLog.recordWritableMaster(node.id, nowMillis);
         }
+        failoverLog.recordDiskState(
+                node.id,
+                node.info.text("rdb_last_bgsave_status").equals("err")
+                        || node.info.text("aof_last_write_status").equals("err"));
         long lost = node.info.number("lost_writes", 0) - before.number("lost_writes", 0);
         if (lost > 0 && !before.sections().isEmpty()) {
             failoverLog.lost(node.id, lost);

@@ -1,7 +1,11 @@
 package dev.vedette.console.observe;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of the whole deployment.
@@ -42,14 +46,28 @@ public record ClusterView(
      *
      * @param name the master name that sentinels use
      * @param master ID of the current master, according to the latest known configuration
-     * @param quorumProblem why the sentinels could not authorize a failover now; empty if they could or if it is
-     *     unknown
+     * @param members the latest reply of a sentinel; null if there is none or the latest query failed
      * @param listed IDs of the group's servers and sentinels; empty until a sentinel has listed them
      */
-    public record Family(String name, String master, String quorumProblem, Set<String> listed) {
+    public record Family(String name, String master, SentinelPoller.@Nullable MemberList members, Set<String> listed) {}
 
-        public Family(String name, String master, String quorumProblem) {
-            this(name, master, quorumProblem, Set.of());
+    public Optional<NodeView> node(String id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
+    }
+
+    /** Returns one map for each deployment in cluster mode. */
+    public List<ShardMap> shardMaps() {
+        List<ShardMap> maps = new ArrayList<>();
+        Set<String> covered = new HashSet<>();
+        for (NodeView node : nodes) {
+            ShardMap map = node.probed().shards();
+            if (map != null
+                    && node.isReporting()
+                    && map.members().noneMatch(member -> covered.contains(member.clusterId()))) {
+                maps.add(map);
+                map.members().forEach(member -> covered.add(member.clusterId()));
+            }
         }
+        return maps;
     }
 }

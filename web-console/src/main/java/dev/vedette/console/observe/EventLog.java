@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.bus.SentinelEvent;
 import java.util.ArrayDeque;
@@ -7,6 +8,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Keeps recent events: those that sentinels publish, and those that the console derives from node reports. */
 final class EventLog {
@@ -27,6 +29,22 @@ final class EventLog {
 
     List<SeenEvent> recent() {
         return List.copyOf(events);
+    }
+
+    /** Puts the events of an earlier run before those of this run, and renumbers all of them from 0. */
+    void restore(List<SeenEvent> earlier) {
+        List<SeenEvent> all = Stream.concat(earlier.stream(), events.stream()).toList();
+        events.clear();
+        eventCount = 0;
+        all.forEach(event -> keep(new SeenEvent(
+                eventCount++,
+                event.atMillis(),
+                event.sentMillis(),
+                event.source(),
+                event.level(),
+                event.type(),
+                event.text(),
+                event.meaning())));
     }
 
     /** Records a sentinel event. */
@@ -68,22 +86,22 @@ final class EventLog {
         boolean restarted =
                 !before.text("run_id").isEmpty() && !before.text("run_id").equals(after.text("run_id"));
         if (restarted) {
-            recordConsoleEvent(nowMillis, "restarted", node.label() + " was restarted.");
+            recordConsoleEvent(nowMillis, "restarted", Message.of("event.restarted", "instance", node.label()));
         } else if (wasSilent) {
-            recordConsoleEvent(nowMillis, "back", node.label() + " is back.");
+            recordConsoleEvent(nowMillis, "back", Message.of("event.back", "instance", node.label()));
         }
         if (node.isSentinel() || before.text("role").isEmpty()) {
             return;
         }
         boolean isReplica = node.isReplica();
         if (wasReplica && !isReplica) {
-            recordConsoleEvent(nowMillis, "role", node.id + " is a master now (was a replica).");
+            recordConsoleEvent(nowMillis, "role", Message.of("event.promoted", "node", node.id));
         } else if (!wasReplica && isReplica) {
-            recordConsoleEvent(nowMillis, "role", node.id + " is a replica of " + master + " now (was a master).");
+            recordConsoleEvent(nowMillis, "role", Message.of("event.demoted", "node", node.id, "master", master));
         } else if (isReplica
                 && !(before.text("master_host") + ":" + before.text("master_port"))
                         .equals(after.text("master_host") + ":" + after.text("master_port"))) {
-            recordConsoleEvent(nowMillis, "role", node.id + " follows " + master + " now.");
+            recordConsoleEvent(nowMillis, "role", Message.of("event.repointed", "node", node.id, "master", master));
         }
         if (isReplica) {
             String linkBefore = wasReplica ? before.text("master_link_status") : "down";
@@ -92,17 +110,20 @@ final class EventLog {
                 recordConsoleEvent(
                         nowMillis,
                         link.equals("up") ? "link-up" : "link-down",
-                        link.equals("up")
-                                ? node.id + " is in touch with its master " + master + "."
-                                : node.id + " has lost its master " + master + ".");
+                        Message.of(
+                                link.equals("up") ? "event.link-up" : "event.link-down",
+                                "node",
+                                node.id,
+                                "master",
+                                master));
             }
             if (after.number("master_sync_in_progress", 0) == 1 && before.number("master_sync_in_progress", 0) == 0) {
-                recordConsoleEvent(nowMillis, "sync", node.id + " takes a full copy of its master's data.");
+                recordConsoleEvent(nowMillis, "sync", Message.of("event.sync", "node", node.id));
             }
         }
     }
 
-    void recordConsoleEvent(long nowMillis, String type, String meaning) {
+    void recordConsoleEvent(long nowMillis, String type, Message meaning) {
         SeenEvent seen = new SeenEvent(eventCount++, nowMillis, nowMillis, SeenEvent.CONSOLE, "*", type, "", meaning);
         keep(seen);
         failoverLog.recordConsoleEvent(seen);

@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.console.text.Message;
 import java.util.List;
 import java.util.Map;
 
@@ -29,7 +30,7 @@ public record Failover(
         Map<Step, Long> milestones,
         long startedMillis,
         long lastMillis,
-        String cause,
+        Message cause,
         long writersMillis,
         long lostWrites,
         List<SeenEvent> events) {

@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.console.text.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -19,7 +20,8 @@ public final class FailoverJson {
                 .forEach((step, atMillis) -> milestones.put(step.name().toLowerCase(Locale.ROOT), atMillis));
         JsonArray events = new JsonArray();
         failover.events().forEach(event -> events.add(of(event)));
-        return new JsonObject()
+        return failover.cause()
+                .putInto(new JsonObject(), "cause")
                 .put("number", failover.number())
                 .put("master", failover.master())
                 .put("oldMaster", failover.oldMaster())
@@ -30,22 +32,21 @@ public final class FailoverJson {
                 .put("milestones", milestones)
                 .put("started", failover.startedMillis())
                 .put("last", failover.lastMillis())
-                .put("cause", failover.cause())
                 .put("writersMillis", failover.writersMillis())
                 .put("lostWrites", failover.lostWrites())
                 .put("events", events);
     }
 
     public static JsonObject of(SeenEvent event) {
-        return new JsonObject()
+        return event.meaning()
+                .putInto(new JsonObject(), "meaning")
                 .put("seq", event.seq())
                 .put("at", event.atMillis())
                 .put("sent", event.sentMillis())
                 .put("source", event.source())
                 .put("level", event.level())
                 .put("type", event.type())
-                .put("text", event.text())
-                .put("meaning", event.meaning());
+                .put("text", event.text());
     }
 
     /**
@@ -61,16 +62,7 @@ public final class FailoverJson {
                         milestones.put(Failover.Step.valueOf(name.toUpperCase(Locale.ROOT)), steps.getLong(name)));
         List<SeenEvent> events = new ArrayList<>();
         for (Object each : json.getJsonArray("events", new JsonArray())) {
-            JsonObject event = (JsonObject) each;
-            events.add(new SeenEvent(
-                    event.getLong("seq"),
-                    event.getLong("at"),
-                    event.getLong("sent"),
-                    event.getString("source", ""),
-                    event.getString("level", ""),
-                    event.getString("type", ""),
-                    event.getString("text", ""),
-                    event.getString("meaning", "")));
+            events.add(readEvent((JsonObject) each));
         }
         return new Failover(
                 json.getLong("number"),
@@ -82,9 +74,22 @@ public final class FailoverJson {
                 milestones,
                 json.getLong("started"),
                 json.getLong("last"),
-                json.getString("cause", ""),
+                Message.read(json, "cause"),
                 json.getLong("writersMillis", -1L),
                 json.getLong("lostWrites", 0L),
                 List.copyOf(events));
+    }
+
+    /** Parses the output of {@link #of(SeenEvent)}; throws a runtime exception for any other shape. */
+    public static SeenEvent readEvent(JsonObject event) {
+        return new SeenEvent(
+                event.getLong("seq"),
+                event.getLong("at"),
+                event.getLong("sent"),
+                event.getString("source", ""),
+                event.getString("level", ""),
+                event.getString("type", ""),
+                event.getString("text", ""),
+                Message.read(event, "meaning"));
     }
 }

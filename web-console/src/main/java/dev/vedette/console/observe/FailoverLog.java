@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.console.text.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,6 +41,12 @@ final class FailoverLog {
     /** After the new master is announced, a failover with no further events for this long is marked complete. */
     static final long QUIET_MILLIS = 20_000;
 
+    /** A failover that starts within this time after a user's request is attributed to that user. */
+    private static final long REQUEST_MILLIS = 45_000;
+
+    /** {@code master} is a node ID or a master name. */
+    private record Request(String master, String user, long atMillis) {}
+
     private static final class Draft {
         final long number;
         final String master;
@@ -55,6 +62,11 @@ final class FailoverLog {
         long writableFromMillis;
 
         String problem = "";
+        boolean couldNotSave;
+
+        /** The console user who started the failover; empty if it is unknown. */
+        String user = "";
+
         long lostWrites;
         /** True once the outage behind an aborted attempt has ended, so the next attempt starts a new failover. */
         boolean over;
@@ -95,16 +107,20 @@ final class FailoverLog {
             frozen = null;
         }
 
-        private String cause() {
+        private Message cause() {
             if (restored != null) {
                 return restored.cause();
             }
             if (milestones.containsKey(Failover.Step.SDOWN) || milestones.containsKey(Failover.Step.ODOWN)) {
-                return problem.isEmpty() ? "the master did not answer" : "the master did not answer: " + problem;
+                if (problem.isEmpty()) {
+                    return Message.of(couldNotSave ? "cause.disk" : "cause.unreachable");
+                }
+                return Message.of("cause.error", "error", problem);
             }
-            return milestones.containsKey(Failover.Step.TRY)
-                    ? "a sentinel was told to"
-                    : "the roles were changed by hand";
+            if (!user.isEmpty()) {
+                return Message.of("cause.user", "user", user);
+            }
+            return Message.of(milestones.containsKey(Failover.Step.TRY) ? "cause.manual" : "cause.roles");
         }
 
         private long writersMillis() {
@@ -153,6 +169,12 @@ final class FailoverLog {
 
     /** The cause of the latest failed poll, by node. */
     private final Map<String, String> problems = new HashMap<>();
+
+    /** Servers whose latest report shows a failed save. */
+    private final Set<String> cannotSave = new HashSet<>();
+
+    /** The latest failover that a console user has requested. */
+    private @Nullable Request request;
 
     private long count;
 
@@ -213,6 +235,18 @@ final class FailoverLog {
                 draft.frozen = null;
             }
         }
+    }
+
+    void recordDiskState(String node, boolean failing) {
+        if (!failing) {
+            cannotSave.remove(node);
+        } else if (cannotSave.size() < ClusterState.NODES_MAX) {
+            cannotSave.add(node);
+        }
+    }
+
+    void recordRequest(String master, String user, long nowMillis) {
+        request = new Request(master, user, nowMillis);
     }
 
     /** Records that a demoted master discarded writes that its new master did not have. */
@@ -437,6 +471,13 @@ final class FailoverLog {
         Draft draft = new Draft(++count, master, oldMaster, event.atMillis());
         draft.writableUntilMillis = writableMillis.getOrDefault(oldMaster, 0L);
         draft.problem = problems.getOrDefault(oldMaster, "");
+        draft.couldNotSave = cannotSave.contains(oldMaster);
+        if (request != null
+                && event.atMillis() - request.atMillis() < REQUEST_MILLIS
+                && List.of(master, oldMaster).contains(request.master())) {
+            draft.user = request.user();
+            request = null;
+        }
         drafts.addFirst(draft);
         while (drafts.size() > FAILOVERS_MAX) {
             drafts.removeLast();

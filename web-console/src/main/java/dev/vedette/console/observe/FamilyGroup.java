@@ -76,6 +76,20 @@ public record FamilyGroup(
                         upstream.put(failover.newMaster(), family.master());
                     });
         }
+        for (ShardMap map : view.shardMaps()) {
+            for (ShardMap.Shard shard : map.shards()) {
+                shard.master()
+                        .ifPresent(master -> shard.members().stream()
+                                .filter(member -> !member.equals(master))
+                                .forEach(member -> upstream.put(member.id(), master.id())));
+            }
+        }
+        // A failed master of a shard is grouped with its successor, unless it reports otherwise.
+        view.nodes().stream()
+                .filter(node -> node.isReporting()
+                        && node.isClusterNode()
+                        && node.role().equals("master"))
+                .forEach(node -> upstream.remove(node.id()));
         for (NodeView node : view.nodes()) {
             String next = node.replacedBy().isEmpty() ? node.following().master() : node.replacedBy();
             if (!next.isEmpty()) {

@@ -37,15 +37,18 @@ public final class NodeCalls {
                 .compose(NodeCalls::whole);
     }
 
+    /** Like {@link #run}, for a quick read-only command. Reuses the polling connection. */
+    public Future<Reply> query(NodeView node, List<String> arguments, NodeLogin login) {
+        return node.via() == NodeView.Via.POLL ? poller.query(node.address(), arguments) : run(node, arguments, login);
+    }
+
     /** Decodes exactly one RESP reply. */
     private static Future<Reply> whole(Buffer raw) {
         RespDecoder decoder = new RespDecoder(NodeLink.REPLY_BYTES_MAX, NodeLink.REPLY_PARTS_MAX);
         decoder.feed(raw);
         try {
             Reply reply = decoder.next();
-            return reply == null
-                    ? Future.failedFuture("its answer ends in the middle.")
-                    : Future.succeededFuture(reply);
+            return reply == null ? Future.failedFuture("the reply is truncated") : Future.succeededFuture(reply);
         } catch (RespFormatException notResp) {
             return Future.failedFuture(notResp);
         }

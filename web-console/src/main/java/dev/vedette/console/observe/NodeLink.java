@@ -131,7 +131,12 @@ public final class NodeLink {
         unasked = handler;
     }
 
-    boolean isClosed() {
+    /** Returns this end's address as the node's MONITOR shows it, unless there is NAT in between. */
+    public String localAddress() {
+        return socket.localAddress().hostAddress() + ":" + socket.localAddress().port();
+    }
+
+    public boolean isClosed() {
         return closed;
     }
 
@@ -150,7 +155,7 @@ public final class NodeLink {
         try {
             reader.feed(bytes);
             for (Reply answer = reader.next(); answer != null; answer = reader.next()) {
-                Promise<Reply> promise = waiting.pollFirst();
+                Promise<Reply> promise = answer instanceof Reply.Push ? null : waiting.pollFirst();
                 if (promise == null) {
                     unasked.accept(answer);
                 } else {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ public final class NodePoller {
     static final int ANSWER_TIMEOUT_MILLIS = 3000;
 
     private static final int CONNECT_TIMEOUT_MILLIS = 2000;
+
+    /** Valkey names the field {@code server_mode}. */
+    private static final Pattern SENTINEL_MODE = Pattern.compile("(?m)^(redis|server)_mode:sentinel$");
 
     private final class Probe {
         final String address;
@@ -92,13 +96,16 @@ public final class NodePoller {
                 return;
             }
             refusals = 0;
-            // Netty prefixes the OS error with the name of the system call.
-            onProblem.accept(address, problem.replaceFirst("^.*failed with error\\(-?\\d+\\): ", ""));
+            // Netty prefixes the OS error with the name of the system call, and appends the address.
+            onProblem.accept(
+                    address,
+                    problem.replaceFirst("^.*failed with error\\(-?\\d+\\): ", "")
+                            .replaceFirst(": \\S*/\\S+:\\d+$", ""));
         }
 
         private void answered(String info) {
             refusals = 0;
-            boolean sentinel = info.contains("redis_mode:sentinel");
+            boolean sentinel = SENTINEL_MODE.matcher(info).find();
             onStatus.accept(new NodeStatus(
                     address, sentinel ? NodeStatus.SENTINEL : NodeStatus.SERVER, System.currentTimeMillis(), info));
             NodeLink listening = subscription;
@@ -245,6 +252,16 @@ public final class NodePoller {
                 .compose(link -> link.call(arguments)
                         .timeout(options.commandTimeoutMillis(), TimeUnit.MILLISECONDS)
                         .onComplete(done -> link.close()));
+    }
+
+    /** Runs a command on the polling connection; fails if there is none. */
+    Future<Reply> query(String address, List<String> arguments) {
+        return Stream.concat(probes.stream(), additionalProbes.values().stream())
+                .filter(probe -> probe.address.equals(address))
+                .flatMap(probe -> Stream.ofNullable(probe.link))
+                .findFirst()
+                .map(link -> link.call(arguments).timeout(ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
+                .orElseGet(() -> Future.failedFuture(new IOException("not connected")));
     }
 
     private NodeLogin login(String address) {

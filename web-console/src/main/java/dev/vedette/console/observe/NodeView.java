@@ -2,6 +2,8 @@ package dev.vedette.console.observe;
 
 import dev.vedette.info.InfoFields;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The console's view of one node.
@@ -21,7 +23,9 @@ import java.util.List;
  * @param keys the number of keys in all databases
  * @param software the product name and version
  * @param sentinelViews a sentinel's view of each master
- * @param refusing the error code, such as {@code OOM}, if the node recently rejected writes; otherwise empty
+ * @param recentRefusal the error code, such as {@code OOM}, if the node recently rejected writes; otherwise empty
+ * @param paused whether the node is known to hold writes because of CLIENT PAUSE
+ * @param probed the state that INFO does not show
  * @param vote a sentinel's latest vote; empty if the console has seen none
  * @param info the complete INFO output
  */
@@ -45,12 +49,11 @@ public record NodeView(
         String runId,
         String software,
         List<SentinelView> sentinelViews,
-        String refusing,
+        String recentRefusal,
+        boolean paused,
+        Probed probed,
         String vote,
         InfoFields info) {
-
-    /** The value of {@link #refusing} while writes are paused by this console. */
-    public static final String PAUSED = "PAUSED";
 
     public NodeView {
         sentinelViews = List.copyOf(sentinelViews);
@@ -59,6 +62,24 @@ public record NodeView(
     /** Returns whether the node is known to be running, because the console or another node can reach it. */
     public boolean isKnownAlive() {
         return via == Via.MENTION ? !following.link().equals("down") : !silent || refusesLogin();
+    }
+
+    /** Returns whether {@link #info} is current. */
+    public boolean isReporting() {
+        return !silent && via != Via.MENTION;
+    }
+
+    /** Returns the product name and version. Vedette and Valkey also report a {@code redis_version}, for compatibility. */
+    public static String software(InfoFields info) {
+        return Stream.of("Vedette", "Valkey", "Redis")
+                .map(product -> product + " " + info.text(product.toLowerCase(Locale.ROOT) + "_version"))
+                .filter(software -> !software.endsWith(" "))
+                .findFirst()
+                .orElse("");
+    }
+
+    public boolean isClusterNode() {
+        return info.number("cluster_enabled", 0) == 1;
     }
 
     /** Returns whether the node is reachable but rejects the console's credentials. */

@@ -114,9 +114,11 @@ final class NodeViews {
                 keys(info),
                 Math.max(0, info.number("connected_clients", 0)),
                 info.text("run_id"),
-                software(info),
+                NodeView.software(info),
                 node.isSentinel() ? node.sentinelViews() : List.of(),
-                node.refusing(nowMillis),
+                node.recentRefusal(nowMillis),
+                node.holdsWrites || nowMillis < node.pausedUntilMillis,
+                node.probed,
                 node.isSentinel() ? events.vote(node.id) : "",
                 info);
     }
@@ -233,6 +235,8 @@ final class NodeViews {
                 "",
                 List.of(),
                 "",
+                false,
+                Probed.NOTHING,
                 "",
                 InfoFields.EMPTY);
     }
@@ -244,11 +248,5 @@ final class NodeViews {
             keys += InfoFields.whole(InfoFields.parts(database.getValue()).getOrDefault("keys", ""), 0);
         }
         return keys;
-    }
-
-    private static String software(InfoFields info) {
-        String vedette = info.text("vedette_version");
-        String redis = info.text("redis_version");
-        return !vedette.isEmpty() ? "Vedette " + vedette : redis.isEmpty() ? "" : "Redis " + redis;
     }
 }

@@ -1,5 +1,7 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.console.text.Message;
+
 /**
  * An entry in the page's event list: a sentinel event, or a change that the console detected in node reports.
  *
@@ -20,7 +22,7 @@ public record SeenEvent(
         String level,
         String type,
         String text,
-        String meaning) {
+        Message meaning) {
 
     /** The source of events that the console detected. */
     public static final String CONSOLE = "console";

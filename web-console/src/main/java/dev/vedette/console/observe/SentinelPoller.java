@@ -2,6 +2,7 @@ package dev.vedette.console.observe;
 
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -26,11 +27,18 @@ public final class SentinelPoller {
      * @param name the master name
      * @param master ID of the master
      * @param epoch the configuration epoch
+     * @param quorum the number of sentinels that must agree that the master is down
      * @param quorumProblem why a failover could not be authorized; empty if it could
      * @param sentinels includes the queried sentinel
      */
     public record MemberList(
-            String name, String master, long epoch, String quorumProblem, List<Entry> replicas, List<Entry> sentinels) {
+            String name,
+            String master,
+            long epoch,
+            long quorum,
+            String quorumProblem,
+            List<Entry> replicas,
+            List<Entry> sentinels) {
 
         /** Returns the IDs of the master, the replicas and the sentinels. */
         Stream<String> ids() {
@@ -45,12 +53,24 @@ public final class SentinelPoller {
      *
      * @param id {@code host:port}
      * @param alive whether the sentinel can reach the node
+     * @param runId empty if the sentinel does not know it
+     * @param priority a replica's priority as the sentinel last read it; -1 if unknown
      */
-    public record Entry(String id, boolean alive) {}
+    public record Entry(String id, boolean alive, String runId, long priority) {
+        public Entry(String id, boolean alive) {
+            this(id, alive, "", -1);
+        }
+
+        /** Returns whether this entry describes the node, under any address. */
+        public boolean is(NodeView node) {
+            return id.equals(node.id()) || !runId.isEmpty() && runId.equals(node.runId());
+        }
+    }
 
     private final NodeCalls calls;
     private final NodeLogin login;
     private final Consumer<MemberList> onMemberList;
+    private final Consumer<String> onFailure;
     private final Map<String, Integer> turns = new HashMap<>();
     private final Set<String> asking = new HashSet<>();
 
@@ -59,8 +79,11 @@ public final class SentinelPoller {
      *
      * @param login the console's credentials for sentinels
      * @param onMemberList receives each result
+     * @param onFailure receives the master name when a query fails
      */
-    public SentinelPoller(NodeCalls calls, NodeLogin login, Consumer<MemberList> onMemberList) {
+    public SentinelPoller(
+            NodeCalls calls, NodeLogin login, Consumer<MemberList> onMemberList, Consumer<String> onFailure) {
+        this.onFailure = onFailure;
         this.calls = calls;
         this.login = login;
         this.onMemberList = onMemberList;
@@ -70,7 +93,7 @@ public final class SentinelPoller {
     public void call(ClusterView view) {
         Map<String, List<NodeView>> guards = new HashMap<>();
         for (NodeView node : view.nodes()) {
-            if (!node.silent()) {
+            if (!node.silent() && node.problem().isEmpty()) {
                 node.sentinelViews()
                         .forEach(
                                 sentinelView -> guards.computeIfAbsent(sentinelView.master(), name -> new ArrayList<>())
@@ -83,6 +106,7 @@ public final class SentinelPoller {
                 int turn = turns.merge(name, 1, Integer::sum);
                 ask(sentinels.get(turn % sentinels.size()), name)
                         .onSuccess(onMemberList::accept)
+                        .onFailure(cause -> onFailure.accept(name))
                         .onComplete(done -> asking.remove(name));
             }
         });
@@ -90,7 +114,7 @@ public final class SentinelPoller {
 
     private Future<MemberList> ask(NodeView sentinel, String name) {
         Function<String, Future<Reply>> answer =
-                question -> calls.run(sentinel, List.of("SENTINEL", question, name), login);
+                question -> calls.query(sentinel, List.of("SENTINEL", question, ByteText.encode(name)), login);
         return Future.all(
                         answer.apply("MASTER"),
                         answer.apply("REPLICAS"),
@@ -98,7 +122,9 @@ public final class SentinelPoller {
                         answer.apply("CKQUORUM"))
                 .compose(all -> {
                     Map<String, String> master = fields(all.resultAt(0));
-                    if (master.isEmpty()) {
+                    if (master.isEmpty()
+                            || all.<Reply>resultAt(1).isError()
+                            || all.<Reply>resultAt(2).isError()) {
                         return Future.failedFuture("no answer about " + name);
                     }
                     Reply quorum = all.resultAt(3);
@@ -107,6 +133,7 @@ public final class SentinelPoller {
                             name,
                             id(master),
                             InfoFields.whole(master.getOrDefault("config-epoch", ""), 0),
+                            InfoFields.whole(master.getOrDefault("quorum", ""), 0),
                             problem,
                             entries(all.resultAt(1)),
                             includingSelf(sentinel, entries(all.resultAt(2)))));
@@ -125,7 +152,10 @@ public final class SentinelPoller {
                 .filter(fields -> fields.containsKey("port"))
                 .limit(ClusterState.NODES_MAX)
                 .map(fields -> new Entry(
-                        id(fields), !fields.getOrDefault("flags", "").matches(".*(s_down|o_down|disconnected).*")))
+                        id(fields),
+                        !fields.getOrDefault("flags", "").matches(".*(s_down|o_down|disconnected).*"),
+                        fields.getOrDefault("runid", ""),
+                        InfoFields.whole(fields.getOrDefault("slave-priority", ""), -1)))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.Comparator;
@@ -10,7 +11,7 @@ import java.util.Map;
 /** The latest report of one server or sentinel, and the state derived from earlier reports. */
 final class TrackedNode {
 
-    /** How long after its last rejected write a node is still shown as rejecting writes. */
+    /** How long a rejected write counts as evidence, where the settings that would explain it are unreadable. */
     static final long REFUSING_MILLIS = 20_000;
 
     /** Error codes with which a master temporarily rejects writes. */
@@ -33,6 +34,11 @@ final class TrackedNode {
     private String refusal = "";
     long refusedMillis;
     long pausedUntilMillis;
+
+    /** Whether the latest pause probe is blocked. */
+    boolean holdsWrites;
+
+    Probed probed = Probed.NOTHING;
     private final Map<String, NodeView.SentinelView> sentinelViews = new HashMap<>();
     InfoFields info = InfoFields.EMPTY;
     final History history = new History();
@@ -49,10 +55,7 @@ final class TrackedNode {
         return seenMillis > 0 ? seenMillis : failedMillis;
     }
 
-    String refusing(long nowMillis) {
-        if (nowMillis < pausedUntilMillis) {
-            return NodeView.PAUSED;
-        }
+    String recentRefusal(long nowMillis) {
         return nowMillis - refusedMillis <= REFUSING_MILLIS ? refusal : "";
     }
 
@@ -72,9 +75,9 @@ final class TrackedNode {
         return busMillis > 0 && nowMillis - busMillis <= ClusterState.ASK_AFTER_MILLIS;
     }
 
-    String label() {
-        String role = isSentinel() ? "Sentinel" : isReplica() ? "Replica" : "Master";
-        return role + " " + id;
+    Message label() {
+        return Message.of(
+                isSentinel() ? "instance.sentinel" : isReplica() ? "instance.slave" : "instance.master", "node", id);
     }
 
     List<NodeView.SentinelView> sentinelViews() {

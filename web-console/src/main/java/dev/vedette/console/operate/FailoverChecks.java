@@ -1,5 +1,7 @@
 package dev.vedette.console.operate;
 
+import dev.vedette.console.observe.WriteQuorum;
+import dev.vedette.console.text.Message;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,14 +29,17 @@ final class FailoverChecks {
         if (!master.answers()) {
             plan.stop("Master", master.problem());
         } else if (!target.isReplica()) {
-            plan.stop("Role", "%s is not a replica.".formatted(target));
+            plan.stop("Role", Message.of("check.not-replica", "node", target));
         } else if (isFailoverInProgress()) {
-            plan.stop("Master", "A failover is under way, or the sentinels do not agree on the master yet.");
+            plan.stop("Master", Message.of("check.in-progress"));
         } else {
             lag();
             priority();
             versions();
-            quorum();
+            if (!target.isClusterNode()) {
+                quorum();
+            }
+            inSyncSet();
             fitness();
         }
     }
@@ -52,26 +57,24 @@ final class FailoverChecks {
         long bytes = Math.max(
                 0, master.info().number("master_repl_offset", 0) - target.info().number("slave_repl_offset", 0));
         if (!target.isLinked()) {
-            plan.stop("Lag", "%s has no working link to its master.".formatted(target));
+            plan.stop("Lag", Message.of("check.link-down", "node", target));
         } else if (!master.serves(target)) {
-            plan.stop("Lag", "%s does not list %s among its direct replicas.".formatted(master, target));
+            plan.stop("Lag", Message.of("check.not-direct", "master", master, "node", target));
         } else if (bytes > LAG_BYTES_WARN) {
-            plan.warn("Lag", "The replica is %s bytes behind. Writes wait while it catches up.".formatted(bytes));
+            plan.warn("Lag", Message.of("check.far-behind", "bytes", bytes));
         } else {
-            plan.ok("Lag", "The replica is %s bytes behind.".formatted(bytes));
+            plan.ok("Lag", Message.of("check.behind", "bytes", bytes));
         }
     }
 
     private void priority() {
         if (target.priority() == 0 || target.info().text("replica_announced").equals("0")) {
-            plan.stop(
-                    "Priority",
-                    "The replica is taken out: its priority is 0, or it is not announced. Put it back first.");
+            plan.stop("Priority", Message.of("check.excluded"));
         } else if (family.siblings().stream()
                 .anyMatch(other -> other.priority() > 0 && other.priority() < target.priority())) {
-            plan.warn("Priority", "Its priority is %s; another replica is preferred.".formatted(target.priority()));
+            plan.warn("Priority", Message.of("check.not-preferred", "priority", target.priority()));
         } else {
-            plan.ok("Priority", "Its priority is %s; no replica is preferred to it.".formatted(target.priority()));
+            plan.ok("Priority", Message.of("check.preferred", "priority", target.priority()));
         }
     }
 
@@ -82,14 +85,14 @@ final class FailoverChecks {
                 .distinct()
                 .toList();
         if (!master.isAtLeast62() || !target.isAtLeast62()) {
-            plan.stop("Versions", "This needs Redis 6.2 or later.");
+            plan.stop("Versions", Message.of("check.too-old"));
         } else if (all.size() > 1) {
             plan.warn(
                     "Versions",
-                    "The servers differ (%s). An older one may be unable to follow %s."
-                            .formatted(String.join(", ", all), target.software()));
+                    Message.of(
+                            "check.versions-differ", "versions", String.join(", ", all), "version", target.software()));
         } else {
-            plan.ok("Versions", "All servers run %s.".formatted(target.software()));
+            plan.ok("Versions", Message.of("check.same-version", "version", target.software()));
         }
     }
 
@@ -98,40 +101,49 @@ final class FailoverChecks {
                 .filter(Situation.Sentinel::hasQuorum)
                 .toList();
         if (!family.guarded()) {
-            plan.warn(
-                    "Quorum",
-                    "The console knows no sentinel of this family. You will have to point clients at the new master.");
+            plan.warn("Quorum", Message.of("check.no-sentinels"));
         } else if (family.sentinels().isEmpty()) {
-            plan.stop("Quorum", "None of the family's sentinels answers.");
+            plan.stop("Quorum", Message.of("check.sentinels-unreachable"));
         } else if (able.isEmpty()) {
             Situation.Sentinel asked = family.sentinels().getFirst();
-            plan.stop("Quorum", "%s answered: %s".formatted(asked.id(), asked.quorum()));
+            plan.stop("Quorum", Message.of("node.replied", "node", asked.id(), "reply", asked.quorum()));
         } else if (!able.stream().allMatch(sentinel -> sentinel.seesHealthy(target))) {
-            plan.stop(
-                    "Quorum",
-                    "Not all sentinels list %s as a healthy replica yet. They look every ten seconds."
-                            .formatted(target));
+            plan.stop("Quorum", Message.of("check.not-listed", "node", target));
         } else {
             plan.ok(
                     "Quorum",
-                    "The quorum is %s and can be reached. Sentinels that confirm it: %s."
-                            .formatted(able.getFirst().master().get("quorum"), able.size()));
+                    Message.of(
+                            "check.quorum",
+                            "quorum",
+                            able.getFirst().master().getOrDefault("quorum", ""),
+                            "count",
+                            able.size()));
+        }
+    }
+
+    private void inSyncSet() {
+        WriteQuorum mode = master.writeQuorum();
+        if (mode.status().equals("activating")) {
+            plan.stop("Quorum", Message.of("check.activating"));
+        } else if (mode.isActive() && !family.guarded()) {
+            plan.stop("Quorum", Message.of("check.no-voters"));
+        } else if (mode.excludes(target.id(), target.info())) {
+            plan.stop("Quorum", Message.of("check.not-in-sync", "node", target));
+        } else if (mode.isActive()) {
+            plan.ok("Quorum", Message.of("check.in-sync", "node", target));
         }
     }
 
     private void fitness() {
         if (target.info().text("rdb_last_bgsave_status").equals("err")
                 || target.info().text("aof_last_write_status").equals("err")) {
-            plan.warn(
-                    "Persistence", "%s cannot write to its disk and may refuse writes as a master.".formatted(target));
+            plan.warn("Persistence", Message.of("check.disk", "node", target));
         } else if (master.info().number("aof_enabled", 0) > target.info().number("aof_enabled", 0)) {
-            plan.warn("Persistence", "The master keeps an append-only file; %s does not.".formatted(target));
+            plan.warn("Persistence", Message.of("check.no-aof", "node", target));
         }
         long limit = target.info().number("maxmemory", 0);
         if (limit > 0 && limit < target.info().number("used_memory", 0)) {
-            plan.warn(
-                    "Memory",
-                    "%s is above its maxmemory. As a master it will evict keys or refuse writes.".formatted(target));
+            plan.warn("Memory", Message.of("check.memory", "node", target));
         }
         RoutinePlans.checkPassword(plan, master, target);
         family.siblings().stream()

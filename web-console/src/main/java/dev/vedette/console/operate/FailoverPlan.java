@@ -2,6 +2,7 @@ package dev.vedette.console.operate;
 
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Replies;
+import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import java.util.Comparator;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
  * Sentinel would revert that, so otherwise the plan uses SENTINEL FAILOVER. That command cannot name a replica, so the
  * chosen one temporarily gets the best priority. No priority is ever set to 0, so the group can still fail over if the
  * console crashes halfway.
+ *
+ * <p>In quorum mode only the voters may promote, so the plan always uses SENTINEL FAILOVER. In cluster mode it uses CLUSTER FAILOVER.
  */
 final class FailoverPlan {
 
@@ -51,10 +54,12 @@ final class FailoverPlan {
         if (plan.isStopped()) {
             return plan;
         }
-        plan.effect("Writes wait until %s has them all. If that takes more than 5 s, the master stays as it is."
-                .formatted(target));
-        plan.effect("%s becomes the master; %s and the other replicas follow it.".formatted(target, master));
-        if (family.guarded()) {
+        plan.effect(Message.of("effect.catch-up", "node", target));
+        plan.effect(Message.of("effect.promotion", "node", target, "master", master));
+        if (target.isClusterNode()) {
+            plan.then(Step.send(target.id(), "CLUSTER", "FAILOVER"));
+            awaitPromotion();
+        } else if (family.guarded()) {
             withSentinels();
         } else {
             withoutSentinels();
@@ -77,7 +82,8 @@ final class FailoverPlan {
                 .filter(Situation.Sentinel::hasQuorum)
                 .max(Comparator.comparing(Situation.Sentinel::isVedette))
                 .orElseThrow();
-        if (master.isVedette()
+        if (!master.writeQuorum().isActive()
+                && master.isVedette()
                 && target.isVedette()
                 && family.sentinels().stream().allMatch(Situation.Sentinel::isVedette)) {
             sendFailoverTo();
@@ -91,11 +97,11 @@ final class FailoverPlan {
         }
         plan.then(new Step.Await(
                 leader.id(),
-                "Wait until the sentinel names the new master.",
+                Message.of("wait.announced"),
                 SENTINEL_MILLIS,
                 nodes -> nodes.with(leader.id(), node -> node.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name))
                         .map(address -> Replies.strings(address).equals(leader.addressOf(target)))));
-        plan.effect("Clients are disconnected and ask the sentinels for the new master.");
+        plan.effect(Message.of("effect.clients"));
     }
 
     private void sendFailoverTo() {
@@ -122,7 +128,7 @@ final class FailoverPlan {
         }
         plan.then(new Step.Await(
                 leader.id(),
-                "Wait until the sentinel prefers the chosen replica (up to ten seconds).",
+                Message.of("wait.preferred"),
                 SENTINEL_MILLIS,
                 nodes -> nodes.with(leader.id(), node -> node.ask("SENTINEL", "REPLICAS", name))
                         .map(this::isPreferred)));
@@ -154,7 +160,7 @@ final class FailoverPlan {
         plan.then(Step.send(master.id(), "CLIENT", "PAUSE", Long.toString(PAUSE_MILLIS), "WRITE"));
         plan.then(new Step.Await(
                 target.id(),
-                "Wait until the replica has every write.",
+                Message.of("wait.caught-up"),
                 CATCH_UP_MILLIS,
                 nodes -> nodes.with(master.id(), NodeSession::info)
                         .compose(ahead -> nodes.with(target.id(), NodeSession::info)
@@ -176,7 +182,7 @@ final class FailoverPlan {
     private void awaitPromotion() {
         plan.then(new Step.Await(
                 target.id(),
-                "Wait until the replica is a master.",
+                Message.of("wait.promoted"),
                 PROMOTION_MILLIS,
                 nodes -> nodes.with(target.id(), NodeSession::info)
                         .map(info -> info.text("role").equals("master"))));

@@ -6,6 +6,7 @@ import dev.vedette.console.api.Role;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -29,6 +30,7 @@ public final class Operations {
     private final Nodes nodes;
     private final Survey survey;
     private final BiConsumer<String, Long> onPause;
+    private final BiConsumer<String, String> onFailover;
 
     /** Tracks servers rather than groups, because a group without sentinels changes its name in a failover. */
     private final Set<String> busyServers = new HashSet<>();
@@ -37,8 +39,11 @@ public final class Operations {
      * Creates the handler.
      *
      * @param onPause receives the node and the duration in milliseconds when writes are paused, and 0 when they resume
+     * @param onFailover receives the master and the name of the user before a failover
      */
-    public Operations(Vertx vertx, Nodes nodes, BiConsumer<String, Long> onPause) {
+    public Operations(
+            Vertx vertx, Nodes nodes, BiConsumer<String, Long> onPause, BiConsumer<String, String> onFailover) {
+        this.onFailover = onFailover;
         this.onPause = onPause;
         this.vertx = vertx;
         this.nodes = nodes;
@@ -58,13 +63,24 @@ public final class Operations {
         FamilyGroup family = family(request);
         List<String> servers = family.servers().stream().map(NodeView::id).toList();
         if (!Collections.disjoint(busyServers, servers)) {
-            throw new Refusal(409, "Another operation is running in this family.");
+            throw new Refusal(409, Message.of("operation.busy"));
         }
         Future<Plan> planned = plan(request, family);
         busyServers.addAll(servers);
-        return planned.compose(plan -> plan.isStopped() || !plan.fingerprint().equals(request.text("agreed"))
-                        ? Future.succeededFuture(plan.toJson().put("changed", true))
-                        : new PlanRun(vertx, nodes, request, this::notePause).run(plan))
+        return planned.compose(plan -> {
+                    String operation = request.text("operation");
+                    if (plan.isStopped() || !plan.fingerprint().equals(request.text("agreed"))) {
+                        request.audit(
+                                request.text("node"),
+                                List.of(operation),
+                                plan.isStopped() ? "refused: checks" : "refused: changed");
+                        return Future.succeededFuture(plan.toJson().put("changed", true));
+                    }
+                    if (operation.equals("failover")) {
+                        onFailover.accept(family.master(), request.caller().name());
+                    }
+                    return new PlanRun(vertx, nodes, request, this::notePause).run(plan);
+                })
                 .andThen(done -> servers.forEach(busyServers::remove));
     }
 
@@ -81,7 +97,7 @@ public final class Operations {
         NodeView node = nodes.get(request.text("node"));
         return nodes.familyOf(node.id())
                 .filter(family -> !node.role().equals("sentinel"))
-                .orElseThrow(() -> new Refusal(400, "Operations are for servers, not for sentinels."));
+                .orElseThrow(() -> new Refusal(400, Message.of("operation.sentinel")));
     }
 
     private Future<Plan> plan(ApiRequest request, FamilyGroup family) {
@@ -111,7 +127,7 @@ public final class Operations {
             case "resume" -> RoutinePlans::resume;
             case "take-out" -> RoutinePlans::takeOut;
             case "put-back" -> situation -> RoutinePlans.putBack(situation, priority);
-            default -> throw new Refusal(400, "There is no such operation.");
+            default -> throw new Refusal(400, Message.of("operation.unknown"));
         };
         return Future.succeededFuture(planner);
     }
@@ -124,7 +140,7 @@ public final class Operations {
         request.require(Role.ADMINISTRATOR);
         String address = request.text("address").strip();
         if (!ADDRESS.matcher(address).matches()) {
-            throw new Refusal(400, "Give the new replica as host:port.");
+            throw new Refusal(400, Message.of("operation.bad-address"));
         }
         return survey.newcomer(address)
                 .map(newcomer -> situation -> RoutinePlans.add(

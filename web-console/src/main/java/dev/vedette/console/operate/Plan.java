@@ -1,5 +1,6 @@
 package dev.vedette.console.operate;
 
+import dev.vedette.console.text.Message;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,22 +21,22 @@ final class Plan {
         STOP
     }
 
-    record Check(String topic, Verdict verdict, String text) {}
+    record Check(String topic, Verdict verdict, Message text) {}
 
     private final List<Check> checks = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final List<Step.Send> cleanup = new ArrayList<>();
-    private final List<String> effects = new ArrayList<>();
+    private final List<Message> effects = new ArrayList<>();
 
-    void ok(String topic, String text) {
+    void ok(String topic, Message text) {
         checks.add(new Check(topic, Verdict.OK, text));
     }
 
-    void warn(String topic, String text) {
+    void warn(String topic, Message text) {
         checks.add(new Check(topic, Verdict.WARN, text));
     }
 
-    void stop(String topic, String text) {
+    void stop(String topic, Message text) {
         checks.add(new Check(topic, Verdict.STOP, text));
     }
 
@@ -55,7 +56,7 @@ final class Plan {
         cleanup.add(Step.attempt(node, command));
     }
 
-    void effect(String text) {
+    void effect(Message text) {
         effects.add(text);
     }
 
@@ -91,17 +92,7 @@ final class Plan {
 
     JsonObject toJson() {
         return new JsonObject()
-                .put(
-                        "checks",
-                        checks.stream()
-                                .map(check -> JsonObject.of(
-                                        "topic",
-                                        check.topic,
-                                        "verdict",
-                                        check.verdict.name().toLowerCase(Locale.ROOT),
-                                        "text",
-                                        check.text))
-                                .toList())
+                .put("checks", checks.stream().map(Plan::toJson).toList())
                 .put(
                         "steps",
                         Stream.concat(
@@ -109,12 +100,23 @@ final class Plan {
                                         cleanup.stream()
                                                 .map(step -> toJson(step).put("always", true)))
                                 .toList())
-                .put("effects", effects)
+                .put("effects", effects.stream().map(Message::text).toList())
+                .put(
+                        "effectDetails",
+                        effects.stream()
+                                .map(effect -> effect.putInto(new JsonObject(), "text"))
+                                .toList())
                 .put("stopped", isStopped())
                 .put("fingerprint", fingerprint());
     }
 
+    private static JsonObject toJson(Check check) {
+        JsonObject json = JsonObject.of("verdict", check.verdict.name().toLowerCase(Locale.ROOT));
+        Message.of("topic." + check.topic.toLowerCase(Locale.ROOT)).putInto(json, "topic");
+        return check.text.putInto(json, "text");
+    }
+
     private static JsonObject toJson(Step step) {
-        return JsonObject.of("node", step.node(), step instanceof Step.Send ? "command" : "wait", step.text());
+        return step.text().putInto(JsonObject.of("node", step.node()), step instanceof Step.Send ? "command" : "wait");
     }
 }

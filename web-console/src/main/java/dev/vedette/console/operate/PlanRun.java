@@ -5,6 +5,7 @@ import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.Replies;
+import dev.vedette.console.text.Message;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -65,8 +66,7 @@ final class PlanRun {
             if (done.succeeded()) {
                 results.add(JsonObject.of("state", "done", "reply", done.result()));
             } else {
-                results.add(JsonObject.of(
-                        "state", "failed", "error", String.valueOf(done.cause().getMessage())));
+                results.add(Refusal.reasonOf(done.cause()).putInto(JsonObject.of("state", "failed"), "error"));
                 aborted |= !(step instanceof Step.Send send) || send.essential();
             }
             return Future.succeededFuture();
@@ -104,7 +104,8 @@ final class PlanRun {
         Promise<String> reached = Promise.promise();
         long timer = vertx.setTimer(
                 step.limitMillis(),
-                fired -> reached.tryFail("This did not happen within %s s.".formatted(step.limitMillis() / 1000)));
+                fired -> reached.tryFail(
+                        new Refusal(504, Message.of("plan.timeout", "seconds", step.limitMillis() / 1000))));
         poll(step, reached);
         return reached.future().andThen(done -> vertx.cancelTimer(timer));
     }

@@ -2,6 +2,7 @@ package dev.vedette.console.operate;
 
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Replies;
+import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import java.util.Map;
 
@@ -16,12 +17,12 @@ final class RoutinePlans {
         Situation.Server server = family.target();
         Plan plan = new Plan();
         if (server.info().text("rdb_bgsave_in_progress").equals("1")) {
-            plan.stop("Persistence", "A snapshot is being saved already.");
+            plan.stop("Persistence", Message.of("check.saving"));
         } else if (server.info().text("rdb_last_bgsave_status").equals("err")) {
-            plan.warn("Persistence", "The last save failed. The node's log says why.");
+            plan.warn("Persistence", Message.of("check.save-failed"));
         }
         plan.then(Step.send(server.id(), "BGSAVE", "SCHEDULE"));
-        plan.effect("A snapshot is written in the background. The Persistence tab shows how it ends.");
+        plan.effect(Message.of("effect.save"));
         return plan;
     }
 
@@ -29,12 +30,12 @@ final class RoutinePlans {
         Situation.Server server = family.target();
         Plan plan = new Plan();
         if (server.info().text("aof_rewrite_in_progress").equals("1")) {
-            plan.stop("Persistence", "The append-only file is being rewritten already.");
+            plan.stop("Persistence", Message.of("check.rewriting"));
         } else if (!server.info().text("aof_enabled").equals("1")) {
-            plan.warn("Persistence", "appendonly is off: the file is written once and not kept up to date.");
+            plan.warn("Persistence", Message.of("check.aof-off"));
         }
         plan.then(Step.send(server.id(), "BGREWRITEAOF"));
-        plan.effect("The append-only file is compacted in the background. The Persistence tab shows how it ends.");
+        plan.effect(Message.of("effect.rewrite"));
         return plan;
     }
 
@@ -42,11 +43,10 @@ final class RoutinePlans {
         Situation.Server server = family.target();
         Plan plan = new Plan();
         if (!server.hasConfigFile()) {
-            plan.stop("Configuration", "%s was started without a configuration file.".formatted(server));
+            plan.stop("Configuration", Message.of("check.no-config-file", "node", server));
         }
         plan.then(Step.send(server.id(), "CONFIG", "REWRITE"));
-        plan.effect("The running configuration is written to %s."
-                .formatted(server.info().text("config_file")));
+        plan.effect(Message.of("effect.config", "file", server.info().text("config_file")));
         return plan;
     }
 
@@ -54,7 +54,7 @@ final class RoutinePlans {
         Situation.Server server = family.target();
         Plan plan = new Plan();
         if (!server.isMaster()) {
-            plan.stop("Role", "%s is not a master.".formatted(server));
+            plan.stop("Role", Message.of("check.not-master", "node", server));
         }
         checkVersion(plan, server);
         // A paused Redis blocks a sentinel's hello PUBLISH, and with it the PINGs queued behind it. Vedette does not.
@@ -63,19 +63,17 @@ final class RoutinePlans {
                 .mapToLong(sentinel -> Replies.number(sentinel.master().get("down-after-milliseconds")))
                 .filter(downAfterMillis -> (seconds + 1) * 1000 > downAfterMillis)
                 .min()
-                .ifPresent(downAfterMillis -> plan.warn(
-                        "Sentinels",
-                        "The pause also holds up the sentinels. After %s ms they may fail over, and the waiting writes would be lost."
-                                .formatted(downAfterMillis)));
+                .ifPresent(downAfterMillis ->
+                        plan.warn("Sentinels", Message.of("check.pause-sentinels", "millis", downAfterMillis)));
         plan.then(Step.send(server.id(), "CLIENT", "PAUSE", Long.toString(seconds * 1000), "WRITE"));
-        plan.effect("Writes wait for %s s, or until you resume them. Reads go on.".formatted(seconds));
+        plan.effect(Message.of("effect.pause", "seconds", seconds));
         return plan;
     }
 
     static Plan resume(Situation family) {
         Plan plan = new Plan();
         plan.then(Step.send(family.target().id(), "CLIENT", "UNPAUSE"));
-        plan.effect("Writes that are waiting go on at once.");
+        plan.effect(Message.of("effect.resume"));
         return plan;
     }
 
@@ -87,29 +85,29 @@ final class RoutinePlans {
                         && family.master().serves(other))
                 .count();
         if (left == 0) {
-            plan.warn("Replicas", "No other replica could take over if the master failed.");
+            plan.warn("Replicas", Message.of("check.last-replica"));
         } else {
-            plan.ok("Replicas", "Other replicas that can take over: %s.".formatted(left));
+            plan.ok("Replicas", Message.of("check.other-replicas", "count", left));
         }
+        plan.effect(Message.of("effect.exclude"));
         plan.effect(
-                "Within ten seconds the sentinels stop naming it to clients and will not promote it. It keeps replicating.");
-        plan.effect("Its priority until now is %s.".formatted(family.target().priority()));
+                Message.of("effect.old-priority", "priority", family.target().priority()));
         return plan;
     }
 
     static Plan putBack(Situation family, long priority) {
         Plan plan = announce(family.target(), "yes", priority);
         if (!family.target().isLinked()) {
-            plan.warn("Lag", "%s has no working link to its master.".formatted(family.target()));
+            plan.warn("Lag", Message.of("check.link-down", "node", family.target()));
         }
-        plan.effect("Within ten seconds the sentinels name it to clients again and may promote it.");
+        plan.effect(Message.of("effect.include"));
         return plan;
     }
 
     private static Plan announce(Situation.Server replica, String announced, long priority) {
         Plan plan = new Plan();
         if (!replica.isReplica()) {
-            plan.stop("Role", "%s is not a replica.".formatted(replica));
+            plan.stop("Role", Message.of("check.not-replica", "node", replica));
         }
         checkVersion(plan, replica);
         plan.then(Step.send(replica.id(), "CONFIG", "SET", "replica-priority", Long.toString(priority)));
@@ -125,28 +123,30 @@ final class RoutinePlans {
         Situation.Server master = family.target();
         Plan plan = new Plan();
         if (!master.isMaster()) {
-            plan.stop("Role", "%s is not a master.".formatted(master));
+            plan.stop("Role", Message.of("check.not-master", "node", master));
         } else if (!newcomer.answers()) {
             plan.stop("Node", newcomer.problem());
+        } else if (master.isClusterNode() || newcomer.isClusterNode()) {
+            plan.stop("Role", Message.of("check.cluster-replica"));
+        } else if (newcomer.writeQuorum().isActive()) {
+            plan.stop("Role", Message.of("check.quorum-replica", "node", newcomer));
         } else if (guardedElsewhere
                 || !newcomer.isMaster()
                 || newcomer.info().number("connected_slaves", 0) > 0
                 || newcomer.info().text("run_id").equals(master.info().text("run_id"))) {
-            plan.stop(
-                    "Role",
-                    "%s belongs to a family already. Only a stand-alone server can be added.".formatted(newcomer));
+            plan.stop("Role", Message.of("check.not-standalone", "node", newcomer));
         } else {
             checkNewcomer(plan, newcomer, master);
             plan.then(Step.send(newcomer.id(), "REPLICAOF", master.host(), master.port()));
             plan.then(new Step.Await(
                     newcomer.id(),
-                    "Wait until it receives the master's data.",
+                    Message.of("wait.syncing"),
                     LINK_MILLIS,
                     nodes -> nodes.withAny(newcomer.id(), NodeSession::info)
                             .map(info -> info.text("master_link_status").equals("up")
                                     || info.text("master_sync_in_progress").equals("1"))));
             plan.thenRewriteConfig(newcomer);
-            plan.effect("%s drops its own data, copies that of %s and follows it.".formatted(newcomer, master));
+            plan.effect(Message.of("effect.add", "node", newcomer, "master", master));
         }
         return plan;
     }
@@ -156,16 +156,20 @@ final class RoutinePlans {
                 .mapToLong(database -> Replies.number(InfoFields.parts(database).get("keys")))
                 .sum();
         if (keys > 0) {
-            plan.warn("Data", "Keys on %s that will be lost: %s.".formatted(newcomer, keys));
+            plan.warn("Data", Message.of("check.keys-lost", "node", newcomer, "count", keys));
         } else {
-            plan.ok("Data", "%s is empty.".formatted(newcomer));
+            plan.ok("Data", Message.of("check.empty", "node", newcomer));
         }
         if (!newcomer.software().equals(master.software())) {
-            plan.warn("Versions", "It runs %s; the master runs %s.".formatted(newcomer.software(), master.software()));
+            plan.warn(
+                    "Versions",
+                    Message.of("check.other-version", "version", newcomer.software(), "master", master.software()));
         }
         if (master.host().startsWith("127.") && !newcomer.host().matches("127\\..*|localhost|::1")) {
-            plan.warn(
-                    "Master", "The console knows the master as %s, which another host cannot reach.".formatted(master));
+            plan.warn("Master", Message.of("check.loopback", "master", master));
+        }
+        if (master.writeQuorum().isActive() && !newcomer.isVedette()) {
+            plan.warn("Quorum", Message.of("check.never-in-sync", "node", newcomer));
         }
         checkPassword(plan, newcomer, master);
     }
@@ -176,13 +180,13 @@ final class RoutinePlans {
         if (!password.isEmpty()
                 && !follower.config().isEmpty()
                 && follower.setting("masterauth").isEmpty()) {
-            plan.stop("Password", "%s has no masterauth and could not log in to %s.".formatted(follower, master));
+            plan.stop("Password", Message.of("check.masterauth", "node", follower, "master", master));
         }
     }
 
     private static void checkVersion(Plan plan, Situation.Server server) {
         if (!server.isAtLeast62()) {
-            plan.stop("Versions", "This needs Redis 6.2 or later.");
+            plan.stop("Versions", Message.of("check.too-old"));
         }
     }
 }

@@ -1,6 +1,9 @@
 package dev.vedette.console.operate;
 
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.WriteQuorum;
 import dev.vedette.console.settings.Addresses;
+import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +29,7 @@ record Situation(
      * @param problem why the query failed; empty if it succeeded
      * @param config empty if the console may not use CONFIG
      */
-    record Server(String id, String problem, InfoFields info, Map<String, String> config) {
+    record Server(String id, Message problem, InfoFields info, Map<String, String> config) {
 
         boolean answers() {
             return problem.isEmpty();
@@ -42,6 +45,14 @@ record Situation(
 
         boolean isVedette() {
             return !info.text("vedette_version").isEmpty();
+        }
+
+        boolean isClusterNode() {
+            return info.number("cluster_enabled", 0) == 1;
+        }
+
+        WriteQuorum writeQuorum() {
+            return WriteQuorum.of(info);
         }
 
         boolean hasConfigFile() {
@@ -69,7 +80,7 @@ record Situation(
         }
 
         String software() {
-            return isVedette() ? "Vedette " + info.text("vedette_version") : "Redis " + info.text("redis_version");
+            return NodeView.software(info);
         }
 
         /**

@@ -2,6 +2,7 @@ package dev.vedette.console.operate;
 
 import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Nodes;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
@@ -13,7 +14,7 @@ sealed interface Step {
     String node();
 
     /** Returns the command, or a sentence that describes the awaited condition. */
-    String text();
+    Message text();
 
     /**
      * Sends a command.
@@ -27,13 +28,13 @@ sealed interface Step {
         }
 
         @Override
-        public String text() {
-            return CommandText.of(command);
+        public Message text() {
+            return Message.verbatim(CommandText.of(command));
         }
     }
 
     /** Polls until a condition holds; aborts the plan after {@code limitMillis}. */
-    record Await(String node, String text, long limitMillis, Function<Nodes, Future<Boolean>> condition)
+    record Await(String node, Message text, long limitMillis, Function<Nodes, Future<Boolean>> condition)
             implements Step {}
 
     static Send send(String node, String... command) {

@@ -1,10 +1,12 @@
 package dev.vedette.console.operate;
 
+import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.Replies;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import io.vertx.core.Future;
@@ -50,25 +52,24 @@ final class Survey {
 
     /** Queries a server that the console may not know yet. */
     Future<Situation.Server> newcomer(String address) {
-        return nodes.withAny(address, Survey::server)
-                .otherwise(cause -> absent(address, String.valueOf(cause.getMessage())));
+        return nodes.withAny(address, Survey::server).otherwise(cause -> absent(address, Refusal.reasonOf(cause)));
     }
 
     private Future<Situation.Server> member(String id) {
         return nodes.find(id)
                         .filter(node -> node.silent() && node.via() != NodeView.Via.MENTION)
                         .isPresent()
-                ? Future.succeededFuture(absent(id, "%s does not answer.".formatted(id)))
-                : nodes.with(id, Survey::server).otherwise(cause -> absent(id, String.valueOf(cause.getMessage())));
+                ? Future.succeededFuture(absent(id, Message.of("node.unreachable", "node", id)))
+                : nodes.with(id, Survey::server).otherwise(cause -> absent(id, Refusal.reasonOf(cause)));
     }
 
     private static Future<Situation.Server> server(NodeSession node) {
         return node.info()
                 .compose(info -> node.call(List.of("CONFIG", "GET", "*"))
-                        .map(config -> new Situation.Server(node.id(), "", info, Replies.pairs(config))));
+                        .map(config -> new Situation.Server(node.id(), Message.NONE, info, Replies.pairs(config))));
     }
 
-    private static Situation.Server absent(String id, String problem) {
+    private static Situation.Server absent(String id, Message problem) {
         return new Situation.Server(id, problem, InfoFields.EMPTY, Map.of());
     }
 

@@ -10,6 +10,7 @@ import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.settings.Addresses;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.Settings;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -30,8 +31,6 @@ import java.util.stream.Stream;
  *   GET  /api/state     the full state as JSON
  *   GET  /api/headline  the headline and the console's clock
  *   GET  /api/events    server-sent events: one "full" event, then "change" events
- *   POST /api/command   takes {"node": "host:port", "line": "GET key"}, returns {"text": redis-cli's output};
- *                       with "ask": true, returns {"question": ...} for a dangerous command
  *   GET  /health        {"status": "UP", ...}
  * </pre>
  *
@@ -48,7 +47,7 @@ public final class ConsoleServer {
     private final System.Logger log;
     private final Vertx vertx;
     private final Settings options;
-    private final Shell shell;
+
     private final ConsoleCertificates tls;
 
     /**
@@ -61,13 +60,12 @@ public final class ConsoleServer {
             Settings options,
             ConsoleCertificates tls,
             ClusterState cluster,
-            Shell shell,
             LongSupplier clock,
             System.Logger log) {
         this.vertx = vertx;
         this.options = options;
         this.cluster = cluster;
-        this.shell = shell;
+
         this.tls = tls;
         this.clock = clock;
         this.log = log;
@@ -138,11 +136,10 @@ public final class ConsoleServer {
                 Role.VIEWER,
                 request -> Future.succeededFuture(StateJson.headline(cluster.view(clock.getAsLong()))));
         router.get("/api/events").handler(api.demand(Role.VIEWER)).handler(this::events);
-        api.post("/api/command", Role.OPERATOR, request -> shell.run(cluster.view(clock.getAsLong()), request));
     }
 
     private void mountPage(Router router) {
-        router.route("/api/*").handler(context -> Api.refuse(context, 404, "No such resource."));
+        router.route("/api/*").handler(context -> Api.refuse(context, 404, Message.of("request.not-found")));
         // Library paths include the version, so browsers may cache these files forever.
         router.route("/webjars/*")
                 .handler(new PageFiles(
@@ -153,22 +150,22 @@ public final class ConsoleServer {
                     System.Logger.Level.WARNING,
                     "Console request failed: " + context.request().path(),
                     context.failure());
-            Api.refuse(context, 500, "The console failed to answer; its log says why.");
+            Api.refuse(context, 500, Message.of("request.failed"));
         });
-        router.errorHandler(413, context -> Api.refuse(context, 413, "The command is too long."));
+        router.errorHandler(413, context -> Api.refuse(context, 413, Message.of("request.too-long")));
     }
 
     private void admit(RoutingContext context) {
         OriginCheck.harden(context.response());
         String refusal = originCheck.refusal(context.request());
         if (refusal != null) {
-            Api.refuse(context, 403, refusal);
+            Api.refuse(context, 403, Message.verbatim(refusal));
             return;
         }
         try {
             context.request().params();
         } catch (IllegalArgumentException brokenEscape) {
-            Api.refuse(context, 400, "The query is malformed.");
+            Api.refuse(context, 400, Message.of("request.bad-query"));
             return;
         }
 
@@ -202,7 +199,7 @@ public final class ConsoleServer {
 
     private void events(RoutingContext context) {
         if (!browsers.add(context.response(), () -> Access.isStillAdmitted(context), clock.getAsLong())) {
-            Api.refuse(context, 503, "Too many browsers watch already.");
+            Api.refuse(context, 503, Message.of("request.too-many-browsers"));
         }
     }
 }

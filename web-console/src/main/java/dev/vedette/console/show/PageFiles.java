@@ -35,6 +35,8 @@ final class PageFiles implements Handler<RoutingContext> {
             "text/javascript; charset=utf-8",
             "json",
             "application/json; charset=utf-8",
+            "woff2",
+            "font/woff2",
             "svg",
             "image/svg+xml");
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Renders the console's state as JSON, either in full or as a delta from the previous version.
  *
  * <p>A delta always has {@code version}, {@code base} (the version to which it applies) and {@code now}. Other fields
- * appear only if they changed: {@code headline}, {@code conditions}, {@code families}, {@code nodes} (without INFO),
+ * appear only if they changed: {@code headline}, {@code conditions}, {@code families}, {@code clusters}, {@code nodes} (without INFO),
  * {@code info} (by node, section and field; null means removed), {@code gone} (IDs of removed nodes), {@code samples}
  * (new samples by node), {@code failovers} and {@code events}.
  *
@@ -43,6 +43,7 @@ final class StateJson {
     private final Map<String, Long> samplesSent = new HashMap<>();
     private Map<Long, Failover> failovers = new HashMap<>();
     private JsonArray families = new JsonArray();
+    private JsonArray clusters = new JsonArray();
     private JsonArray shownConditions = new JsonArray();
     private long nextEvent;
 
@@ -61,11 +62,16 @@ final class StateJson {
                 .put("version", version + 1)
                 .put("base", version)
                 .put("now", next.nowMillis());
-        Headline nextHeadline = Headline.of(next);
+        List<Condition> conditions = Conditions.of(next);
+        Headline nextHeadline = Headline.of(next, conditions);
         if (!nextHeadline.equals(headline)) {
             delta.put("headline", headline(nextHeadline));
         }
-        List<Condition> conditions = Conditions.of(next);
+        JsonArray nextClusters = ShardJson.of(next);
+        if (!nextClusters.equals(clusters)) {
+            clusters = nextClusters;
+            delta.put("clusters", clusters);
+        }
         JsonArray nextFamilies = ConditionJson.families(next, conditions);
         if (!nextFamilies.equals(families)) {
             families = nextFamilies;
@@ -159,6 +165,7 @@ final class StateJson {
         return full.put("now", present.nowMillis())
                 .put("headline", headline(presentHeadline))
                 .put("families", families)
+                .put("clusters", clusters)
                 .put("conditions", shownConditions)
                 .put("nodes", allNodes)
                 .put("info", info)
@@ -248,13 +255,23 @@ final class StateJson {
         for (Condition condition : headline.others()) {
             others.add(ConditionJson.of(condition));
         }
-        return new JsonObject()
-                .put("level", headline.level())
-                .put("title", headline.title())
-                .put("detail", headline.detail())
-                .put("advice", headline.advice())
-                .put("others", others)
-                .put("news", headline.news());
+        // "news" is empty if the title already is the news.
+        boolean healthy = headline.level().equals("info");
+        JsonObject json = JsonObject.of(
+                "level",
+                headline.level(),
+                "others",
+                others,
+                "news",
+                headline.news()
+                        .filter(news -> !healthy)
+                        .map(news -> news.title() + ": " + news.detail())
+                        .orElse(""),
+                "recent",
+                headline.news().map(ConditionJson::of).orElse(null));
+        headline.title().putInto(json, "title");
+        headline.detail().putInto(json, "detail");
+        return headline.advice().putInto(json, "advice");
     }
 
     private static JsonObject node(NodeView node) {

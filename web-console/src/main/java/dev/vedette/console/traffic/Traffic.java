@@ -9,6 +9,7 @@ import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.Replies;
 import dev.vedette.console.observe.NodeLink;
+import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -34,9 +35,12 @@ public final class Traffic {
 
     private final Vertx vertx;
     private final Nodes nodes;
+    private final Predicate<String> isProbe;
     private int listeners;
 
-    public Traffic(Vertx vertx, Nodes nodes) {
+    /** {@code isProbe} recognizes the client addresses of the console's own probes, which count as heartbeats. */
+    public Traffic(Vertx vertx, Nodes nodes, Predicate<String> isProbe) {
+        this.isProbe = isProbe;
         this.vertx = vertx;
         this.nodes = nodes;
     }
@@ -48,7 +52,8 @@ public final class Traffic {
                 request,
                 List.of("MONITOR"),
                 reply -> MonitorLine.parse(Replies.bytes(reply))
-                        .filter(line -> withHeartbeats(request) || !isHeartbeat(line.command()))
+                        .filter(line ->
+                                withHeartbeats(request) || !isHeartbeat(line.command()) && !isProbe.test(line.client()))
                         .map(line -> JsonObject.of(
                                 "at",
                                 line.millis(),
@@ -114,7 +119,7 @@ public final class Traffic {
     }
 
     private static boolean withHeartbeats(ApiRequest request) {
-        return request.body().getValue("heartbeats") instanceof Boolean wanted && wanted;
+        return request.flag("heartbeats");
     }
 
     /** Returns whether this is one of the periodic commands that sentinels and consoles send. */
@@ -150,7 +155,7 @@ public final class Traffic {
         long seconds = request.number("seconds", 10, 1, SECONDS_MAX);
         NodeLink link = node.connection();
         if (listeners == LISTENERS_MAX) {
-            throw new Refusal(429, "Too many others are listening to nodes. Try again in a minute.");
+            throw new Refusal(429, Message.of("traffic.too-many"));
         }
         Promise<String> end = Promise.promise();
         link.onUnasked(message -> {

@@ -64,4 +64,16 @@ class UsersTest {
         }
         assertTrue(refused > 100 && refused < 500, "refused " + refused);
     }
+
+    @Test
+    void aByteOrderMarkIsIgnoredAndUtf16IsRefusedByName() throws IOException {
+        Path file = Files.writeString(directory.resolve("users"), "\ufeffann administrator " + HASH + "\r\n");
+        Users users = new Users(file);
+        users.put(new Account("bob", Role.VIEWER, HASH));
+        assertEquals(
+                List.of("ann", "bob"), users.all().stream().map(Account::name).toList());
+        Files.writeString(file, "ann administrator " + HASH, StandardCharsets.UTF_16LE);
+        assertTrue(String.valueOf(assertThrows(IOException.class, users::reload).getMessage())
+                .contains("UTF-16"));
+    }
 }

@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.Probed;
 import dev.vedette.console.observe.SentinelPoller;
+import dev.vedette.console.observe.ShardMap;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +47,25 @@ class ConditionsTest {
                 SENTINEL,
                 NodeStatus.SENTINEL,
                 "# Sentinel|master0:name=m,status=ok,address=127.0.0.1:6379,slaves=1,sentinels=1|" + ofSentinel);
+        members(1, "", List.of(new SentinelPoller.Entry(REPLICA, true)), List.of());
+    }
+
+    private void members(
+            long quorum, String problem, List<SentinelPoller.Entry> replicas, List<SentinelPoller.Entry> sentinels) {
+        state.recordMemberList(
+                new SentinelPoller.MemberList("m", MASTER, 0, quorum, problem, replicas, sentinels), nowMillis);
+    }
+
+    private void settings(String... namesAndValues) {
+        Map<String, String> settings = new HashMap<>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            settings.put(namesAndValues[i], namesAndValues[i + 1]);
+        }
+        state.probed(MASTER, new Probed(settings, "", null, List.of()));
+    }
+
+    private Headline headline() {
+        return Headline.of(state.view(nowMillis));
     }
 
     private List<Condition> conditions() {
@@ -69,7 +92,7 @@ class ConditionsTest {
         family("", "", "");
 
         assertEquals(List.of(), conditions());
-        assertEquals("All is well", Headline.of(state.view(nowMillis)).title());
+        assertEquals("Healthy", Headline.of(state.view(nowMillis)).title().text());
     }
 
     @ParameterizedTest
@@ -78,10 +101,19 @@ class ConditionsTest {
         "aof_last_bgrewrite_status:err, WARN, save-failed",
         "aof_last_write_status:err, ALERT, writes-refused",
         "min_slaves_good_slaves:0, ALERT, writes-refused",
-        "min_slaves_good_slaves:1, , ",
+        "min_slaves_good_slaves:1, UNKNOWN, writes-unknown",
+        "loading:1, ALERT, master-loading",
+        "paused_actions:write, WARN, writes-paused",
+        "master_failover_state:waiting-for-sync, WARN, writes-paused",
+        "connected_clients:9|maxclients:9, ALERT, clients-full",
+        "maxmemory:1000|maxmemory_policy:noeviction|used_memory:2800, ALERT, writes-refused",
+        "maxmemory:1000|maxmemory_policy:noeviction|used_memory:2800|mem_not_counted_for_evict:2000, , ",
+        "'maxmemory:1000|maxmemory_policy:volatile-lru|used_memory:2800|# Keyspace|db0:keys=5,expires=0', ALERT, writes-refused",
+        "maxmemory:1000|maxmemory_policy:allkeys-lru|used_memory:2800, ALERT, writes-refused",
+        "quorum_status:activating, WARN, quorum-activating",
         "maxmemory:1000|maxmemory_policy:noeviction|used_memory:950, WARN, memory-short",
         "maxmemory:1000|maxmemory_policy:noeviction|used_memory:850, , ",
-        "maxmemory:1000|maxmemory_policy:allkeys-lru|used_memory:1000, , ",
+        "maxmemory:1000|maxmemory_policy:allkeys-lru|used_memory:1001|# Keyspace|db0:keys=5, ,  ",
         "total_system_memory:1000|used_memory_rss:950, WARN, memory-short",
         "lost_writes:3|lost_writes_last_file:lost.resp, WARN, writes-lost",
         "replica_apply_failed:1|replica_apply_failed_command:MSETEX, ALERT, apply-failed",
@@ -96,30 +128,135 @@ class ConditionsTest {
         if (code != null) {
             Condition worst = conditions().getFirst();
             assertEquals(Severity.valueOf(severity), worst.severity());
-            assertFalse(worst.advice().isBlank(), "each says what to do");
+            assertFalse(worst.advice().text().isBlank(), "each says what to do");
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"master_link_status:down, replica-unlinked", "rdb_last_bgsave_status:err, save-failed"})
-    void whatAReplicaSaysOfItself(String info, String code) {
+    @CsvSource({
+        "master_link_status:down, replica-unlinked no-candidate",
+        "rdb_last_bgsave_status:err, save-failed",
+        "slave_priority:0, no-candidate",
+        "master_link_status:down|master_sync_in_progress:1, no-candidate replica-copying"
+    })
+    void whatAReplicaSaysOfItself(String info, String codes) {
         family("", info, "");
+        assertEquals(List.of(codes.split(" ")), codes());
+    }
 
-        assertEquals(List.of(code), codes());
+    @Test
+    void refusedWritesFollowTheStateRatherThanRecentErrors() {
+        family("min_slaves_good_slaves:1|errorstat_NOREPLICAS:count=4", "", "");
+        settings("min-replicas-to-write", "2");
+        assertEquals(List.of("writes-refused"), codes(), "although no client has tried to write");
+        nowMillis += 1000;
+        family("min_slaves_good_slaves:1|errorstat_NOREPLICAS:count=5", "", "");
+        settings("min-replicas-to-write", "1");
+        assertEquals(List.of(), codes(), "although a write was refused a moment ago");
+        settings();
+        assertEquals(List.of("writes-refused"), codes(), "without the setting, the error is the best evidence");
+        nowMillis += 21_000;
+        family("min_slaves_good_slaves:1|errorstat_NOREPLICAS:count=5", "", "");
+        assertEquals("unknown", headline().level());
     }
 
     @ParameterizedTest
-    @CsvSource({"OOM, its memory is full", "MISCONF, it cannot save", "NOREPLICAS, too few replicas"})
-    void aMasterThatRefusedWritesJustNow(String error, String reason) {
-        family("errorstat_" + error + ":count=4", "", "");
-        assertEquals(List.of(), codes(), "when that was nobody knows");
-        nowMillis += 1000;
-        family("errorstat_" + error + ":count=5", "", "");
-        assertEquals(List.of("writes-refused"), codes());
-        assertTrue(conditions().getFirst().text().contains(reason));
-        nowMillis += 21_000;
-        family("errorstat_" + error + ":count=5", "", "");
+    @CsvSource({"yes, 3600 1, writes-refused", "no, 3600 1, save-failed", "yes, '', save-failed"})
+    void aFailedSnapshotBlocksWritesOnlyIfConfigured(String stops, String save, String code) {
+        family("rdb_last_bgsave_status:err", "", "");
+        settings("stop-writes-on-bgsave-error", stops, "save", save);
+        assertEquals(code, codes().getFirst());
+    }
+
+    @Test
+    void theWorstOutageSaysThatWritesAreDownAndNoFailoverCanHappen() {
+        family("", "", "");
+        nowMillis += 20_000;
+        report(REPLICA, NodeStatus.SERVER, "role:slave|master_host:127.0.0.1|master_port:6379|master_link_status:down");
+        report(
+                SENTINEL,
+                NodeStatus.SENTINEL,
+                "master0:name=m,status=sdown,address=127.0.0.1:6379,slaves=1,sentinels=3");
+        state.recordEvent(new SentinelEvent(SENTINEL, "a", 0, "#", "+sdown", "master m 127.0.0.1 6379"), nowMillis);
+        state.tick(nowMillis);
+        List<SentinelPoller.Entry> replicas = List.of(new SentinelPoller.Entry(REPLICA, true));
+        members(
+                2,
+                "",
+                replicas,
+                List.of(new SentinelPoller.Entry("h:1", false), new SentinelPoller.Entry("h:2", false)));
+        assertEquals(
+                "Writes are down and no failover can happen", headline().title().text());
+        assertTrue(headline().detail().text().endsWith("1 of 3 sentinels can vote, and a failover needs 2."));
+
+        members(2, "", replicas, List.of(new SentinelPoller.Entry("h:1", true), new SentinelPoller.Entry("h:2", true)));
+        assertEquals("Master unreachable", headline().title().text());
+        assertTrue(headline().detail().text().endsWith("1 of 3 sentinels reports it down; quorum is 2."));
+    }
+
+    @Test
+    void failoverReadinessIsUnknownWhileNoSentinelReplies() {
+        family("", "", "");
+        state.memberListFailed("m");
+        assertEquals(List.of("failover-unknown"), codes());
+        assertEquals("unknown", headline().level());
+    }
+
+    @Test
+    void aSuspicionThatBeganBeforeTheConsoleStartedIsReported() {
+        family("", "", "master0:name=m,status=sdown,address=127.0.0.1:6379,slaves=1,sentinels=1");
+        assertEquals(List.of("master-suspected"), codes());
+    }
+
+    @Test
+    void aReplicaThatWasPromotedByHandIsNamed() {
+        family("master_replid:a", "role:master|master_replid:b|master_replid2:a", "");
+        assertEquals(
+                "Replica promoted by hand; Sentinel will revert it",
+                headline().title().text());
+    }
+
+    @Test
+    void versionsAreComparedOnlyWithinAGroup() {
+        family("", "", "");
+        report("127.0.0.1:7000", NodeStatus.SERVER, "role:master|redis_version:7.2.4|valkey_version:9.1.0");
         assertEquals(List.of(), codes());
+        family("", "valkey_version:9.1.0", "");
+        assertEquals(
+                "The nodes of 'm' run Redis 7.0.15 and Valkey 9.1.0.",
+                conditions().getFirst().detail().text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ok, 127.0.0.1:6380, 1, ''",
+        "ok, 127.0.0.1:6380, 0, no-quorum",
+        "ok, '', 1, no-candidate",
+        "blocked, 127.0.0.1:6380, 1, quorum-blocked",
+        "waiting, 127.0.0.1:6380, 1, quorum-blocked"
+    })
+    void quorumModeNeedsAMajorityAndAnInSyncReplica(String status, String inSync, int majority, String code) {
+        family(
+                "quorum_status:" + status + "|quorum_in_sync:" + MASTER + " " + inSync
+                        + "|quorum_blocked_reason:too_few_copies",
+                "",
+                "quorum0:name=m,majority=" + majority);
+        assertEquals(code, String.join(" ", codes()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ok, 16383, shard-unreplicated",
+        "fail, 16383, cluster-down",
+        "'', 16383, cluster-unknown",
+        "ok, 16000, slots-unassigned"
+    })
+    void clusterModeNeedsEverySlotServed(String clusterState, int lastSlot, String code) {
+        report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1");
+        ShardMap.Shard shard = new ShardMap.Shard(
+                List.of(new ShardMap.Range(0, lastSlot)), List.of(new ShardMap.Member(MASTER, "a", true, "online")));
+        state.probed(MASTER, new Probed(Map.of(), clusterState, new ShardMap(List.of(shard)), List.of()));
+        assertEquals(code, codes().getFirst());
     }
 
     @Test
@@ -132,8 +269,8 @@ class ConditionsTest {
 
         assertEquals(List.of("replica-behind"), codes());
         assertEquals(
-                "127.0.0.1:6380 lacks the writes of the last 6 s, 3.5 MiB. They would be lost if it had to take over.",
-                conditions().getFirst().text());
+                "127.0.0.1:6380 is 6 s (3.5 MiB) behind. These writes would be lost if it were promoted.",
+                conditions().getFirst().detail().text());
     }
 
     @Test
@@ -142,12 +279,13 @@ class ConditionsTest {
         state.recordEvent(
                 new SentinelEvent(SENTINEL, "a", 0, "#", "+switch-master", "m 127.0.0.1 6380 127.0.0.1 6379"),
                 nowMillis);
-        assertEquals("Failover complete", Headline.of(state.view(nowMillis)).title());
+        assertEquals(
+                "Failover complete", Headline.of(state.view(nowMillis)).title().text());
         family("rdb_last_bgsave_status:err", "rdb_last_bgsave_status:err", "");
 
         Headline headline = Headline.of(state.view(nowMillis));
-        assertEquals("2 nodes cannot save", headline.title());
-        assertTrue(headline.news().startsWith("Failover complete"), headline.news());
+        assertEquals("2 nodes cannot save", headline.title().text());
+        assertEquals("Failover complete", headline.news().orElseThrow().title().text());
     }
 
     @Test
@@ -167,6 +305,7 @@ class ConditionsTest {
                 new SentinelPoller.MemberList(
                         "m",
                         MASTER,
+                        1,
                         1,
                         "NOQUORUM 1 usable Sentinels",
                         List.of(
@@ -188,8 +327,8 @@ class ConditionsTest {
 
         assertEquals(List.of("login-refused"), codes());
         assertEquals(
-                "127.0.0.1:6379 answered: NOAUTH Authentication required.",
-                conditions().getFirst().text());
+                "127.0.0.1:6379 replied: NOAUTH Authentication required.",
+                conditions().getFirst().detail().text());
     }
 
     @Test
@@ -198,7 +337,7 @@ class ConditionsTest {
                 SENTINEL,
                 NodeStatus.SENTINEL,
                 "# Sentinel|master0:name=m,status=ok,address=127.0.0.1:6379,slaves=1,sentinels=1");
-        assertEquals(List.of("node-mentioned"), codes(), "the sentinel reaches it");
+        assertEquals(List.of("master-unknown", "failover-unknown"), codes(), "only the sentinel reaches it");
         report(
                 SENTINEL,
                 NodeStatus.SENTINEL,

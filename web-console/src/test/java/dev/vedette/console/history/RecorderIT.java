@@ -7,9 +7,11 @@ import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.RecordingLog;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.SeenEvent;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.bus.NodeStatus;
+import dev.vedette.wire.bus.SentinelEvent;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -43,7 +45,7 @@ class RecorderIT {
 
     private final Vertx vertx = Vertx.vertx();
     private final Context loop = vertx.getOrCreateContext();
-    private final ClusterState state = new ClusterState(3500, 0, host -> true);
+    private ClusterState state = new ClusterState(3500, 0, host -> true);
     private long nowMillis = Duration.ofDays(100).toMillis();
 
     @AfterEach
@@ -56,7 +58,7 @@ class RecorderIT {
                 .withHistoryFile(directory.resolve("failovers.json").toString())
                 .withWebhooks(List.of(webhooks));
         Recorder recorder = new Recorder(vertx, options, nowMillis, System.getLogger("console"));
-        recorder.restore().await();
+        state.restoreEvents(recorder.restore().await());
         return recorder;
     }
 
@@ -130,6 +132,46 @@ class RecorderIT {
     }
 
     @Test
+    void eventsSurviveTwoRestartsWithoutDuplicates() {
+        for (int run = 1; run <= 3; run++) {
+            state = new ClusterState(3500, nowMillis, host -> true);
+            Recorder recorder = start();
+            state.recordEvent(new SentinelEvent("s:1", "a", 0, "#", "+new-epoch", "" + run), nowMillis);
+            pass(recorder, 2, "");
+        }
+        List<SeenEvent> events = state.view(nowMillis).events();
+        assertEquals(
+                List.of("1", "2", "3"), events.stream().map(SeenEvent::text).toList());
+        assertEquals("sentinel.+new-epoch", events.getFirst().meaning().code());
+    }
+
+    @Test
+    void chartRowsFromOlderVersionsAreRestored() throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("console-history")).resolve("figures-1440m-0.jsonl"),
+                "{\"at\":" + nowMillis + ",\"nodes\":{\"<b>:1\":[1,42,-1,1,1,1]}}\n");
+        assertEquals(List.of(42L), memory(start()));
+    }
+
+    @Test
+    void aWebhookWaitsForRetryAfter() {
+        List<Long> nanos = new CopyOnWriteArrayList<>();
+        HttpServer receiver = vertx.createHttpServer()
+                .requestHandler(request -> {
+                    nanos.add(System.nanoTime());
+                    request.response()
+                            .setStatusCode(nanos.size() == 1 ? 429 : 200)
+                            .putHeader("Retry-After", "2")
+                            .end();
+                })
+                .listen(0, "127.0.0.1")
+                .await();
+        pass(start("http://127.0.0.1:" + receiver.actualPort()), 4, FAILED_SAVE);
+        Eventually.equal("the number of requests", 2, nanos::size);
+        assertTrue(nanos.get(1) - nanos.get(0) >= Duration.ofSeconds(2).toNanos());
+    }
+
+    @Test
     void withoutADiskTheHistoryIsKeptInMemory() throws IOException {
         Files.createFile(directory.resolve("console-history"));
         Recorder recorder = start();
@@ -185,7 +227,7 @@ class RecorderIT {
                         .distinct()
                         .toList());
         assertEquals("/hook?token=t", taken.getFirst().getString("uri"));
-        assertTrue(taken.getFirst().getString("text").contains("Saving failed at &lt;b&gt;:1"), taken.toString());
+        assertTrue(taken.getFirst().getString("text").contains("Saving failed on &lt;b&gt;:1"), taken.toString());
     }
 
     @Test

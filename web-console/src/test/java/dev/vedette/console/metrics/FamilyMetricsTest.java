@@ -6,6 +6,7 @@ import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.Failover;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.text.Message;
 import dev.vedette.testkit.PrometheusText;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
@@ -77,7 +78,7 @@ class FamilyMetricsTest {
     @Test
     void doesNotCountFailoversOfAnEarlierRun() {
         cluster.restore(List.of(new Failover(
-                7, "m", "a:1", "b:1", "", Failover.Phase.DONE, Map.of(), 1000, 2000, "", -1, 0, List.of())));
+                7, "m", "a:1", "b:1", "", Failover.Phase.DONE, Map.of(), 1000, 2000, Message.NONE, -1, 0, List.of())));
 
         assertEquals(0, scrape().value("vedette_failovers_total", "master_name", "m", "outcome", "done"));
     }

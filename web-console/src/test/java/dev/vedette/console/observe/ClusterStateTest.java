@@ -92,18 +92,17 @@ class ClusterStateTest {
                 "slave0:ip=127.0.0.1,port=7000,state=online,offset=1000,lag=0",
                 "master_repl_offset:1000");
 
-        assertEquals("All that report are well", headline().title());
+        assertEquals("Healthy", headline().title().text());
+        assertEquals("1 master, 1 replica, 0 sentinels", headline().detail().text());
         assertEquals(
-                "127.0.0.1:6379 is the master, 1 replica follows.", headline().detail());
-        assertEquals(
-                "Known from others only: 127.0.0.1:7000.",
-                headline().others().getFirst().text());
+                "The console knows 127.0.0.1:7000 only from other nodes.",
+                headline().others().getFirst().detail().text());
     }
 
     @Test
     void saysWhoCannotSave() {
         family();
-        assertEquals("All is well", headline().title());
+        assertEquals("Healthy", headline().title().text());
         state.reported(
                 new NodeStatus(
                         "127.0.0.1:26379",
@@ -112,7 +111,7 @@ class ClusterStateTest {
                         "# Sentinel\r\nsentinel_last_save_status:err\r\n"),
                 NodeView.Via.BUS,
                 nowMillis);
-        assertEquals("A node cannot save", headline().title());
+        assertEquals("A node cannot save", headline().title().text());
         server(
                 "127.0.0.1:6381",
                 "role:slave",
@@ -120,7 +119,7 @@ class ClusterStateTest {
                 "master_port:6379",
                 "master_link_status:up",
                 "rdb_last_bgsave_status:err");
-        assertEquals("2 nodes cannot save", headline().title());
+        assertEquals("2 nodes cannot save", headline().title().text());
     }
 
     @Test
@@ -223,23 +222,23 @@ class ClusterStateTest {
 
     @Test
     void headlineFollowsTheStory() {
-        assertEquals("No node has reported yet", headline().title());
+        assertEquals("No node has reported yet", headline().title().text());
         family();
         assertEquals("ok", headline().level());
         state.recordEvent(new SentinelEvent("s:1", "a", 0, "#", "+sdown", "master mymaster 127.0.0.1 6379"), nowMillis);
-        assertEquals("Master under suspicion", headline().title());
+        assertEquals("Sentinels cannot reach the master", headline().title().text());
         state.recordEvent(
                 new SentinelEvent("s:1", "a", 0, "#", "+odown", "master mymaster 127.0.0.1 6379 #quorum 1/1"),
                 nowMillis);
-        assertEquals("Master is down", headline().title());
+        assertEquals("Master is down", headline().title().text());
         state.recordEvent(
                 new SentinelEvent("s:1", "a", 0, "#", "+switch-master", "mymaster 127.0.0.1 6379 127.0.0.1 6380"),
                 nowMillis);
-        assertEquals("Failover complete", headline().title());
+        assertEquals("Failover complete", headline().title().text());
         nowMillis += NEWS_MILLIS;
         family();
-        assertEquals("A replica is behind", headline().title());
-        assertTrue(headline().detail().contains("127.0.0.1:6380 lacks the writes of the last 60 s, 100 B"));
+        assertEquals("Replica is lagging", headline().title().text());
+        assertTrue(headline().detail().text().contains("127.0.0.1:6380 is 60 s (100 B) behind"));
     }
 
     private void sentinelNames(String address) {
@@ -264,12 +263,22 @@ class ClusterStateTest {
         server("127.0.0.1:6379", "role:master");
         server("127.0.0.1:6380", "role:master");
         sentinelNames("127.0.0.1:6380");
-        assertEquals("A replaced master is back", headline().title());
+        assertEquals("A replaced master is back", headline().title().text());
 
         assertEquals("127.0.0.1:6380", node("127.0.0.1:6379").replacedBy());
         assertEquals("", node("127.0.0.1:6380").replacedBy());
         server("127.0.0.1:6379", "role:slave", "master_host:127.0.0.1", "master_port:6380", "master_link_status:up");
-        assertEquals("All is well", headline().title());
+        state.recordMemberList(
+                new SentinelPoller.MemberList(
+                        "mymaster",
+                        "127.0.0.1:6380",
+                        1,
+                        1,
+                        "",
+                        List.of(new SentinelPoller.Entry("127.0.0.1:6379", true)),
+                        List.of()),
+                nowMillis);
+        assertEquals("Healthy", headline().title().text());
     }
 
     /** The sentinels go on naming the old master until they have heard of the change. */
@@ -281,7 +290,7 @@ class ClusterStateTest {
         server("127.0.0.1:6380", "role:master");
 
         assertEquals("", node("127.0.0.1:6380").replacedBy());
-        assertEquals("All is well", headline().title());
+        assertEquals("The sentinels' master is a replica", headline().title().text());
     }
 
     @Test
@@ -322,12 +331,13 @@ class ClusterStateTest {
 
         assertEquals(List.of("10.0.0.1:6379", "10.0.0.2:6379"), state.silentOnBus(nowMillis), "still to be asked");
         assertEquals(List.of(), state.view(nowMillis).events());
-        assertEquals("All is well", headline().title());
+        assertEquals("Healthy", headline().title().text());
         assertTrue(headline()
                 .others()
                 .getFirst()
+                .detail()
                 .text()
-                .contains("Nothing is heard of 10.0.0.1:6379, 10.0.0.2:6379 on the event bus"));
+                .contains("polls 10.0.0.1:6379 and 10.0.0.2:6379 instead"));
         onThreeHosts(NodeView.Via.BUS, 1, 2, 3);
         assertEquals(NodeView.Via.BUS, node("10.0.0.1:6379").via());
         assertEquals("ok", headline().level());
@@ -343,9 +353,9 @@ class ClusterStateTest {
         state.recordEvent(
                 new SentinelEvent("127.0.0.1:26379", "a", 0, "#", "+sdown", "master m 10.0.0.1 6379"), nowMillis);
 
-        assertEquals("This console is cut off", headline().title());
+        assertEquals("The console is isolated", headline().title().text());
         onThreeHosts(NodeView.Via.POLL, 2);
-        assertEquals("Listening", headline().title(), "the master has not been asked again yet");
+        assertEquals("Checking", headline().title().text(), "the master has not been asked again yet");
     }
 
     @Test
@@ -356,9 +366,9 @@ class ClusterStateTest {
         askInVain();
         state.tick(nowMillis);
 
-        assertEquals("The master does not answer", headline().title());
-        assertTrue(headline().detail().contains("10.0.0.1:6379, the master, does not answer (no answer)"));
-        assertTrue(headline().detail().contains("unless it is only out of this console's reach"));
+        assertEquals("Master unreachable", headline().title().text());
+        assertTrue(headline().detail().text().contains("Last error: no answer"));
+        assertTrue(headline().detail().text().contains("unless only the console has lost its connection"));
     }
 
     @Test
@@ -366,7 +376,7 @@ class ClusterStateTest {
         state.expect("10.0.0.1:6379", nowMillis);
         state.expect("10.0.0.2:6379", nowMillis);
 
-        assertEquals("No answer yet", headline().title());
+        assertEquals("No node reached yet", headline().title().text());
     }
 
     @Test

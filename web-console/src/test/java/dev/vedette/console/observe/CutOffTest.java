@@ -77,7 +77,7 @@ class CutOffTest {
                 state.tick(nowMillis);
                 ask(plugged);
             }
-            titles.add(Headline.of(state.view(nowMillis)).title());
+            titles.add(Headline.of(state.view(nowMillis)).title().text());
         }
     }
 
@@ -107,17 +107,27 @@ class CutOffTest {
         Map<String, Integer> phases =
                 Map.of(MASTER, random.nextInt(10), REPLICA, random.nextInt(10), OWN, random.nextInt(10));
         Set<String> all = Set.of(MASTER, REPLICA);
+        state.recordMemberList(
+                new SentinelPoller.MemberList(
+                        "m",
+                        MASTER,
+                        0,
+                        2,
+                        "",
+                        List.of(new SentinelPoller.Entry(REPLICA, true), new SentinelPoller.Entry(OWN, true)),
+                        List.of()),
+                nowMillis);
         pass(20_000, true, phases, all);
-        assertEquals("All is well", titles.stream().toList().getLast());
+        assertEquals("Healthy", titles.stream().toList().getLast());
 
         titles.clear();
         pass(1000L * random.nextInt(7, 40) + 100L * random.nextInt(10), false, phases, all);
-        assertEquals("This console is cut off", titles.stream().toList().getLast());
+        assertEquals("The console is isolated", titles.stream().toList().getLast());
         pass(100L * random.nextInt(50), true, phases, Set.of(random.nextBoolean() ? REPLICA : MASTER));
         pass(12_000, true, phases, all);
 
-        assertEquals("All is well", Headline.of(state.view(nowMillis)).title());
-        titles.removeAll(List.of("All is well", "Listening", "This console is cut off"));
+        assertEquals("Healthy", Headline.of(state.view(nowMillis)).title().text());
+        titles.removeAll(List.of("Healthy", "Checking", "The console is isolated"));
         assertEquals(Set.of(), titles, "seed " + seed);
     }
 
@@ -133,9 +143,11 @@ class CutOffTest {
         pass(2000, true, phases, all);
 
         ClusterView view = state.view(nowMillis);
-        assertEquals(List.of(new ClusterView.Family("m", REPLICA, "")), view.families());
-        assertEquals("A replaced master is back", Headline.of(view).title());
-        assertTrue(Headline.of(view).detail().startsWith(MASTER + " still thinks that it is master"));
+        assertEquals(
+                List.of(REPLICA),
+                view.families().stream().map(ClusterView.Family::master).toList());
+        assertEquals("A replaced master is back", Headline.of(view).title().text());
+        assertTrue(Headline.of(view).detail().text().startsWith(MASTER + " still accepts writes"));
         assertEquals(
                 List.of(REPLICA),
                 view.nodes().stream()
@@ -156,13 +168,17 @@ class CutOffTest {
         pass(8000, true, phases, Set.of(MASTER, REPLICA));
 
         assertEquals(
-                List.of(new ClusterView.Family("m", REPLICA, "")),
-                state.view(nowMillis).families());
+                List.of(REPLICA),
+                state.view(nowMillis).families().stream()
+                        .map(ClusterView.Family::master)
+                        .toList());
         believes.remove(REPLICA);
         pass(2000, true, phases, Set.of(MASTER, REPLICA));
         assertEquals(
-                List.of(new ClusterView.Family("m", MASTER, "")),
-                state.view(nowMillis).families(),
+                List.of(MASTER),
+                state.view(nowMillis).families().stream()
+                        .map(ClusterView.Family::master)
+                        .toList(),
                 "no sentinel stands by it any longer");
         assertFalse(state.view(nowMillis).families().isEmpty());
     }

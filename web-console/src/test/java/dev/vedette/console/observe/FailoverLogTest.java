@@ -3,6 +3,7 @@ package dev.vedette.console.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.console.text.Message;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class FailoverLogTest {
     private long seq;
 
     private void say(long atMillis, String source, String type, String text) {
-        log.recordSentinelEvent(new SeenEvent(seq++, atMillis, atMillis, source, "#", type, text, ""));
+        log.recordSentinelEvent(new SeenEvent(seq++, atMillis, atMillis, source, "#", type, text, Message.NONE));
     }
 
     private Failover latest() {
@@ -137,7 +138,7 @@ class FailoverLogTest {
 
         assertEquals(2, log.failovers().size());
         assertEquals(1300, latest().durationMillis());
-        assertEquals("a sentinel was told to", latest().cause());
+        assertEquals("manual failover", latest().cause().text());
         assertEquals(1700, latest().writersMillis());
     }
 
@@ -150,7 +151,7 @@ class FailoverLogTest {
 
         assertEquals(0, latest().durationMillis(), "the sentinels heard of it when it was over");
         assertEquals(5100, latest().writersMillis());
-        assertEquals("the roles were changed by hand", latest().cause());
+        assertEquals("manual change of roles", latest().cause().text());
     }
 
     @Test
@@ -160,7 +161,9 @@ class FailoverLogTest {
         say(2400, "s1", "+switch-master", SWITCHED);
         log.lost("127.0.0.1:6379", 3);
 
-        assertEquals("the master did not answer: Connection refused", latest().cause());
+        assertEquals(
+                "the master was unreachable (Connection refused)",
+                latest().cause().text());
         assertEquals(3, latest().lostWrites());
     }
 
@@ -196,7 +199,7 @@ class FailoverLogTest {
         assertEquals(2, next.failovers().getFirst().lostWrites());
         assertEquals(1500, next.failovers().getFirst().writersMillis());
         next.recordSentinelEvent(
-                new SeenEvent(0, 9000, 9000, "s1", "#", "+sdown", "master mymaster 127.0.0.1 6380", ""));
+                new SeenEvent(0, 9000, 9000, "s1", "#", "+sdown", "master mymaster 127.0.0.1 6380", Message.NONE));
         assertEquals(2, next.failovers().getFirst().number());
     }
 

@@ -46,6 +46,7 @@ class FamilyGroupTest {
                         "m",
                         "h:2",
                         1,
+                        1,
                         "",
                         List.of(new SentinelPoller.Entry("h:1", false)),
                         List.of(new SentinelPoller.Entry("h:8", false))),

@@ -16,7 +16,8 @@ class SentinelPollerTest {
         NodeView asked = state.view(1).nodes().getFirst();
         List<SentinelPoller.Entry> memberList =
                 SentinelPoller.includingSelf(asked, List.of(new SentinelPoller.Entry("127.0.0.1:26380", false)));
-        state.recordMemberList(new SentinelPoller.MemberList("m", "127.0.0.1:6379", 1, "", List.of(), memberList), 1);
+        state.recordMemberList(
+                new SentinelPoller.MemberList("m", "127.0.0.1:6379", 1, 1, "", List.of(), memberList), 1);
 
         assertEquals(List.of("127.0.0.1:6379", "127.0.0.1:26379", "127.0.0.1:26380"), state.listedBySentinels(1));
     }

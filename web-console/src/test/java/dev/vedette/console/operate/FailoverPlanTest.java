@@ -3,6 +3,7 @@ package dev.vedette.console.operate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ class FailoverPlanTest {
     private static Situation.Server server(String id, String fields) {
         return new Situation.Server(
                 id,
-                "",
+                Message.NONE,
                 InfoFields.parse("# Replication\nredis_version:7.0.15\n" + fields.replace(' ', '\n')),
                 Map.of());
     }

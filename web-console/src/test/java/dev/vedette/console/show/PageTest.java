@@ -11,18 +11,15 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class PageTest {
 
@@ -31,20 +28,14 @@ class PageTest {
 
     static List<String> files() throws IOException {
         try (Stream<Path> all = Files.walk(PAGES)) {
-            return all.filter(Files::isRegularFile)
+            return all.filter(file -> file.toString().matches(".*\\.(html|css|js|json|svg)"))
                     .map(file -> PAGES.relativize(file).toString())
                     .toList();
         }
     }
 
-    private static JsonObject chinese() throws IOException {
-        JsonObject all = new JsonObject();
-        for (String name : files()) {
-            if (name.endsWith(".json")) {
-                all.mergeIn(new JsonObject(page(name)));
-            }
-        }
-        return all;
+    private static JsonObject catalog(String language) throws IOException {
+        return new JsonObject(page("messages/" + language + ".json"));
     }
 
     private static Stream<String> found(String regex, String text) {
@@ -72,50 +63,46 @@ class PageTest {
 
     @ParameterizedTest
     @MethodSource("files")
-    void everyTextOfThePageHasATranslation(String name) throws IOException {
-        JsonObject chinese = chinese();
+    void everyCodeOfThePageIsInTheCatalog(String name) throws IOException {
+        JsonObject english = catalog("en");
         assertEquals(
                 List.of(),
-                found("\\bt\\('(.*?)(?<!\\\\)'", page(name))
-                        .map(text -> text.replaceAll("\\\\(.)", "$1"))
-                        .filter(text -> !chinese.containsKey(text))
+                found("\\bt\\('(.*?)'", page(name))
+                        .filter(code -> !english.containsKey(code))
                         .toList());
     }
 
-    /** The page translates these by their wording, so a change of wording needs one in zh-server.json. */
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "condition/AbsenceRules",
-                "condition/Conditions",
-                "condition/Headline",
-                "condition/MasterRules",
-                "condition/ServerRules",
-                "observe/ClusterState",
-                "observe/EventMeaning",
-                "observe/FailoverLog",
-                "show/DangerousCommands"
-            })
-    void everyPhraseOfTheServerHasATranslation(String source) throws IOException {
-        String keys = String.join("\n", chinese().fieldNames());
-        assertEquals(
-                List.of(),
-                found("\"(.*?)\"", Files.readString(SOURCES.resolve(source + ".java")))
-                        .flatMap(literal -> Stream.of(literal.split("\\. ")))
-                        .map(String::strip)
-                        .filter(phrase -> phrase.contains(" ") && !keys.contains(phrase))
-                        .toList());
+    /** Covers the codes that are spelled out. Composed ones are covered by the tests of their rules. */
+    @Test
+    void everyCodeOfTheServerIsInTheCatalog() throws IOException {
+        List<String> codes = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String source = Files.readString(file);
+                found("Message\\.of\\(\\s*\"([\\w.-]+\\w)\"[,)]", source).forEach(codes::add);
+                found("(?:Condition\\.of|add)\\(\\s*(?:found,\\s*)?Severity\\.\\w+,\\s*\"([\\w-]+)\"", source)
+                        .forEach(code -> codes.add(code + ".title"));
+            }
+        }
+        assertTrue(codes.size() > 150, "codes found: " + codes.size());
+        codes.removeAll(catalog("en").fieldNames());
+        assertEquals(List.of(), codes);
     }
 
     @Test
-    void translationsKeepTheirPlaceholders() throws IOException {
-        Function<String, Set<String>> placeholders =
-                text -> found("\\{(\\*?\\w+)}", text).collect(Collectors.toSet());
-        chinese()
-                .forEach(entry -> assertEquals(
-                        placeholders.apply(entry.getKey()),
-                        placeholders.apply(entry.getValue().toString()),
-                        entry.getKey()));
+    void theTranslationHasTheSameCodesAndParameters() throws IOException {
+        JsonObject english = catalog("en");
+        JsonObject chinese = catalog("zh");
+        assertEquals(english.fieldNames(), chinese.fieldNames());
+        for (String code : english.fieldNames()) {
+            List<String> translated =
+                    found("\\{(\\w+)", chinese.getString(code)).toList();
+            assertTrue(found("\\{(\\w+)", english.getString(code)).toList().containsAll(translated), code);
+            assertTrue(
+                    translated.containsAll(
+                            found("\\{(\\w+)}", english.getString(code)).toList()),
+                    code);
+        }
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package dev.vedette.console.show;
+package dev.vedette.console.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

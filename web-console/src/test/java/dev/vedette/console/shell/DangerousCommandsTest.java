@@ -1,4 +1,4 @@
-package dev.vedette.console.show;
+package dev.vedette.console.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -7,6 +7,7 @@ import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +44,7 @@ class DangerousCommandsTest {
                 "EVAL return(redis.call('FLUSHALL')) 0"
             })
     void asksBeforeHarm(String line) {
-        String question = DangerousCommands.question(List.of(line.split(" ")), master(1));
+        String question = question(List.of(line.split(" ")), master(1));
 
         assertEquals("10.0.0.1:6379 (master): ", question.substring(0, Math.min(24, question.length())));
     }
@@ -51,12 +52,27 @@ class DangerousCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"GET flushall", "CONFIG GET *", "KEYS *", "SENTINEL MASTERS", "FAILOVER ABORT", "DEL a"})
     void runsTheRestAtOnce(String line) {
-        assertEquals("", DangerousCommands.question(List.of(line.split(" ")), master(1)));
+        assertEquals("", question(List.of(line.split(" ")), master(1)));
     }
 
     @Test
     void askingForKeysIsHarmlessWhereThereAreFew() {
-        assertEquals("", DangerousCommands.question(List.of("KEYS", "*"), master(DangerousCommands.MANY_KEYS - 1)));
-        assertNotEquals("", DangerousCommands.question(List.of("KEYS", "*"), master(DangerousCommands.MANY_KEYS)));
+        assertEquals("", question(List.of("KEYS", "*"), master(DangerousCommands.MANY_KEYS - 1)));
+        assertNotEquals("", question(List.of("KEYS", "*"), master(DangerousCommands.MANY_KEYS)));
+    }
+
+    @Test
+    void theQuestionNamesTheDatabaseAndTheOldValueButNoSecret() {
+        assertEquals(
+                "10.0.0.1:6379 (master): Delete every key of database 3, on its replicas too?",
+                question(List.of("FLUSHDB"), master(1)));
+        assertEquals(
+                "10.0.0.1:6379 (master): Change maxmemory from 0 to 1? Change requirepass?",
+                question(List.of("CONFIG", "SET", "MAXMEMORY", "1", "requirepass", "new"), master(1)));
+    }
+
+    private static String question(List<String> command, NodeView node) {
+        return DangerousCommands.question(command, node, 3, Map.of("maxmemory", "0", "requirepass", "old"))
+                .text();
     }
 }

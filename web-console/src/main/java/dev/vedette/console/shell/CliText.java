@@ -1,4 +1,4 @@
-package dev.vedette.console.show;
+package dev.vedette.console.shell;
 
 import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.resp.Reply;

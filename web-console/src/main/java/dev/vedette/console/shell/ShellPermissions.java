@@ -1,4 +1,4 @@
-package dev.vedette.console.show;
+package dev.vedette.console.shell;
 
 import dev.vedette.console.api.Role;
 import java.util.List;
@@ -27,7 +27,8 @@ final class ShellPermissions {
             "FCALL",
             "SYNC",
             "PSYNC",
-            "REPLCONF");
+            "REPLCONF",
+            "CONTROL");
 
     /** Container commands of which operators may run only the listed subcommands. */
     private static final Map<String, Set<String>> FOR_OPERATORS = Map.of(
@@ -35,7 +36,7 @@ final class ShellPermissions {
             "MODULE", Set.of("LIST"),
             "SCRIPT", Set.of("EXISTS", "KILL"),
             "FUNCTION", Set.of("LIST", "STATS", "KILL"),
-            "CLUSTER", Set.of("INFO", "NODES", "SLOTS", "SHARDS", "KEYSLOT", "MYID"),
+            "CLUSTER", Set.of("INFO", "NODES", "SLOTS", "SHARDS", "KEYSLOT", "MYID", "GETSLOTMIGRATIONS"),
             "SENTINEL",
                     Set.of(
                             "MASTERS",
@@ -58,11 +59,15 @@ final class ShellPermissions {
         String first = command.size() > 1 ? command.get(1).toUpperCase(Locale.ROOT) : "";
         Set<String> allowed = FOR_OPERATORS.get(name);
         boolean administrative = ADMINISTRATIVE.contains(name)
-                || allowed != null && !allowed.contains(first)
+                || allowed != null && !allowed.contains(first) && !isQuorumStatus(command)
                 // The effects of module commands are unknown.
                 || !PLAIN_NAME.matcher(name).matches()
                 // Sentinels accept configuration updates from this channel.
                 || name.equals("PUBLISH") && first.startsWith("__SENTINEL__");
         return administrative ? Role.ADMINISTRATOR : Role.OPERATOR;
+    }
+
+    private static boolean isQuorumStatus(List<String> command) {
+        return command.size() > 2 && String.join(" ", command.subList(0, 3)).equalsIgnoreCase("SENTINEL QUORUM STATUS");
     }
 }

@@ -1,0 +1,26 @@
+package dev.vedette.console.observe;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a server that INFO does not show, as queried by separate commands.
+ *
+ * @param settings the CONFIG values that decide whether writes are accepted; empty if they were not needed or not readable
+ * @param clusterState the {@code cluster_state} of CLUSTER INFO; empty if it is unknown
+ * @param shards the reply to CLUSTER SHARDS; null if this node was not queried
+ * @param migrations the slot migrations in progress on this node
+ */
+public record Probed(
+        Map<String, String> settings,
+        String clusterState,
+        @Nullable ShardMap shards,
+        List<SlotMigration> migrations) {
+    public static final Probed NOTHING = new Probed(Map.of(), "", null, List.of());
+
+    /** Returns a setting's value, or an empty string if it is unknown. */
+    public String setting(String name) {
+        return settings.getOrDefault(name, "");
+    }
+}

@@ -1,0 +1,87 @@
+package dev.vedette.console.probe;
+
+import dev.vedette.console.client.Replies;
+import dev.vedette.console.observe.ShardMap;
+import dev.vedette.console.observe.SlotMigration;
+import dev.vedette.wire.resp.Reply;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the replies to CLUSTER subcommands. */
+final class ClusterReplies {
+    private static final Set<String> FINISHED = Set.of("success", "failed", "cancelled");
+
+    private ClusterReplies() {}
+
+    /**
+     * Parses CLUSTER SHARDS; returns null for an error reply.
+     *
+     * @param queriedHost stands in for a node that does not know its own address yet
+     * @param tls whether the console connects to TLS ports
+     */
+    static @Nullable ShardMap shards(Reply reply, String queriedHost, boolean tls) {
+        if (reply.elements().isEmpty()) {
+            return null;
+        }
+        return new ShardMap(reply.elements().stream()
+                .map(shard -> new ShardMap.Shard(
+                        ranges(Replies.field(shard, "slots")),
+                        Replies.field(shard, "nodes").elements().stream()
+                                .map(node -> member(Replies.pairs(node), queriedHost, tls))
+                                .flatMap(Optional::stream)
+                                .toList()))
+                .filter(shard -> !shard.members().isEmpty())
+                .sorted(Comparator.comparingInt(shard -> shard.slots().isEmpty()
+                        ? ShardMap.SLOTS
+                        : shard.slots().getFirst().first()))
+                .toList());
+    }
+
+    private static List<ShardMap.Range> ranges(Reply bounds) {
+        List<Long> numbers =
+                Replies.strings(bounds).stream().map(Replies::number).toList();
+        return IntStream.range(0, numbers.size() / 2)
+                .mapToObj(i -> new ShardMap.Range(
+                        numbers.get(2 * i).intValue(), numbers.get(2 * i + 1).intValue()))
+                .filter(range -> range.first() >= 0 && range.first() <= range.last() && range.last() < ShardMap.SLOTS)
+                .toList();
+    }
+
+    private static Optional<ShardMap.Member> member(Map<String, String> fields, String queriedHost, boolean tls) {
+        long port = Replies.number(tls && fields.containsKey("tls-port") ? fields.get("tls-port") : fields.get("port"));
+        String ip = fields.getOrDefault("ip", "");
+        return port <= 0
+                ? Optional.empty()
+                : Optional.of(new ShardMap.Member(
+                        (ip.isEmpty() ? queriedHost : ip) + ":" + port,
+                        fields.getOrDefault("id", ""),
+                        !"replica".equals(fields.get("role")),
+                        fields.getOrDefault("health", "")));
+    }
+
+    /** Parses CLUSTER GETSLOTMIGRATIONS, without the migrations that have ended. Servers that lack the command have none. */
+    static List<SlotMigration> migrations(Reply reply) {
+        return reply.elements().stream()
+                .map(Replies::pairs)
+                .filter(fields -> !FINISHED.contains(fields.getOrDefault("state", "")))
+                .map(fields -> new SlotMigration(
+                        fields.getOrDefault("name", ""),
+                        fields.getOrDefault("slot_ranges", ""),
+                        fields.getOrDefault("source_node", ""),
+                        fields.getOrDefault("target_node", ""),
+                        fields.getOrDefault("state", ""),
+                        1000 * Replies.number(fields.get("create_time")),
+                        copied(fields, "keys_copied"),
+                        copied(fields, "keys_total")))
+                .toList();
+    }
+
+    private static long copied(Map<String, String> fields, String name) {
+        return "EXPORT".equals(fields.get("operation")) ? Replies.number(fields.get(name)) : -1;
+    }
+}

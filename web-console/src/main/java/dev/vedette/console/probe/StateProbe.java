@@ -1,0 +1,96 @@
+package dev.vedette.console.probe;
+
+import dev.vedette.console.client.Nodes;
+import dev.vedette.console.client.Replies;
+import dev.vedette.console.observe.ClusterState;
+import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.NodeCalls;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.Probed;
+import dev.vedette.console.observe.ShardMap;
+import dev.vedette.console.settings.Addresses;
+import dev.vedette.info.InfoFields;
+import dev.vedette.wire.resp.Reply;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Queries servers for their {@link Probed} state. A server gets no command unless its INFO shows that the reply matters. */
+public final class StateProbe {
+    private static final Reply SKIPPED = new Reply.Null(false);
+
+    private final NodeCalls calls;
+    private final Nodes nodes;
+    private final ClusterState state;
+    private final boolean tls;
+    private final Set<String> busy = new HashSet<>();
+
+    /** {@code tls} specifies whether the console connects to the TLS ports of the nodes that it discovers. */
+    public StateProbe(NodeCalls calls, Nodes nodes, ClusterState state, boolean tls) {
+        this.calls = calls;
+        this.nodes = nodes;
+        this.state = state;
+        this.tls = tls;
+    }
+
+    /** Starts a round of queries, except on servers whose previous round is still pending. */
+    public void run(ClusterView view) {
+        // CLUSTER SHARDS is large, so it goes only to the first node of each cluster.
+        Set<String> mapped = new HashSet<>();
+        for (NodeView node : view.nodes()) {
+            if (!node.isReporting() || node.role().equals("sentinel")) {
+                continue;
+            }
+            boolean wantsShards = node.isClusterNode() && !mapped.contains(node.id());
+            ShardMap known = node.probed().shards();
+            if (wantsShards && known != null) {
+                known.ids().forEach(mapped::add);
+            }
+            if (busy.add(node.id())) {
+                probe(node, wantsShards)
+                        .onSuccess(probed -> state.probed(node.id(), probed))
+                        .onComplete(done -> busy.remove(node.id()));
+            }
+        }
+    }
+
+    private Future<Probed> probe(NodeView node, boolean wantsShards) {
+        InfoFields info = node.info();
+        boolean master = node.role().equals("master");
+        boolean saveFailed = master && info.text("rdb_last_bgsave_status").equals("err");
+        // One setting per command, because Redis before 7.0 accepts only one.
+        Future<Reply> minimum = query(
+                master && !info.text("min_slaves_good_slaves").isEmpty(),
+                node,
+                "CONFIG",
+                "GET",
+                "min-replicas-to-write");
+        Future<Reply> stops = query(saveFailed, node, "CONFIG", "GET", "stop-writes-on-bgsave-error");
+        Future<Reply> save = query(saveFailed, node, "CONFIG", "GET", "save");
+        Future<Reply> clusterInfo = query(master && node.isClusterNode(), node, "CLUSTER", "INFO");
+        boolean hasMigrations = !info.text("vedette_version").isEmpty()
+                || info.text("valkey_version").matches("(9|\\d\\d+)\\..*");
+        Future<Reply> migrations =
+                query(master && node.isClusterNode() && hasMigrations, node, "CLUSTER", "GETSLOTMIGRATIONS");
+        Future<Reply> shards = query(wantsShards, node, "CLUSTER", "SHARDS");
+        return Future.all(minimum, stops, save, clusterInfo, migrations, shards).map(all -> {
+            Map<String, String> settings = new HashMap<>();
+            List.of(minimum, stops, save).forEach(setting -> settings.putAll(Replies.pairs(setting.result())));
+            return new Probed(
+                    Map.copyOf(settings),
+                    InfoFields.parse(Replies.bytes(clusterInfo.result())).text("cluster_state"),
+                    ClusterReplies.shards(shards.result(), Addresses.hostOf(node.id()), tls),
+                    ClusterReplies.migrations(migrations.result()));
+        });
+    }
+
+    /** A failed query leaves the state unknown. */
+    private Future<Reply> query(boolean wanted, NodeView node, String... command) {
+        return wanted
+                ? calls.query(node, List.of(command), nodes.loginFor(node)).otherwise(SKIPPED)
+                : Future.succeededFuture(SKIPPED);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.vedette.console.show;
+
+import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.Probed;
+import dev.vedette.console.observe.ShardMap;
+import dev.vedette.console.observe.SlotMigration;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Renders the shards and slot migrations of each deployment in cluster mode. */
+final class ShardJson {
+    private ShardJson() {}
+
+    static JsonArray of(ClusterView view) {
+        return new JsonArray(
+                view.shardMaps().stream().map(map -> cluster(map, view)).toList());
+    }
+
+    private static JsonObject cluster(ShardMap map, ClusterView view) {
+        Map<String, String> addresses = map.members()
+                .collect(Collectors.toMap(ShardMap.Member::clusterId, ShardMap.Member::id, (first, second) -> first));
+        Set<String> ids = Set.copyOf(addresses.values());
+        List<Probed> reports = view.nodes().stream()
+                .filter(node -> node.isReporting() && ids.contains(node.id()))
+                .map(NodeView::probed)
+                .toList();
+        // Source and target both list a migration, but only the source counts its keys.
+        Map<String, SlotMigration> migrations = new TreeMap<>();
+        reports.forEach(report -> report.migrations()
+                .forEach(migration -> migrations.merge(
+                        migration.name(),
+                        migration,
+                        (one, other) -> one.keysTotal() >= other.keysTotal() ? one : other)));
+        List<String> states = reports.stream().map(Probed::clusterState).toList();
+        return JsonObject.of(
+                "state", states.contains("fail") ? "fail" : states.contains("ok") ? "ok" : "unknown",
+                "assignedSlots", map.assignedSlots(),
+                "shards", map.shards().stream().map(ShardJson::shard).toList(),
+                "migrations",
+                        migrations.values().stream()
+                                .map(migration -> JsonObject.of(
+                                        "name",
+                                        migration.name(),
+                                        "slots",
+                                        migration.slots(),
+                                        "source",
+                                        addresses.getOrDefault(migration.source(), migration.source()),
+                                        "target",
+                                        addresses.getOrDefault(migration.target(), migration.target()),
+                                        "state",
+                                        migration.state(),
+                                        "started",
+                                        migration.startedMillis(),
+                                        "keysCopied",
+                                        migration.keysCopied(),
+                                        "keysTotal",
+                                        migration.keysTotal()))
+                                .toList());
+    }
+
+    private static JsonObject shard(ShardMap.Shard shard) {
+        return JsonObject.of(
+                "master",
+                shard.master().map(ShardMap.Member::id).orElse(""),
+                "members",
+                shard.members().stream().map(ShardMap.Member::id).sorted().toList(),
+                "slotCount",
+                shard.slotCount(),
+                "slots",
+                shard.slots().stream()
+                        .map(range -> JsonArray.of(range.first(), range.last()))
+                        .toList());
+    }
+}

@@ -1,0 +1,64 @@
+// Quorum mode of one replication group: epoch, in-sync set, committed offset and voters.
+import {localized, t} from './i18n.js';
+import {icon} from './icons.js';
+import {infoOf} from './operating/family.js';
+import {badge, facts} from './operating/parts.js';
+import {h} from './preact.js';
+import {href} from './route.js';
+import {count} from './words.js';
+
+/** @import {Group, State} from './types.js' */
+
+/** @type {Record<string, [string, string]>} */
+const STATUS = {
+  ok: ['ok', t('ui.committing')], activating: ['warn', t('ui.activating')], blocked: ['alert', t('ui.writes-blocked')], waiting: ['alert', t('ui.waiting-for-voters')],
+};
+
+/**
+ * Returns the INFO of the group's master, or that of a replica while the master is unreachable; undefined if the mode is off.
+ * @param {State} state
+ * @param {Group} group
+ * @returns {Record<string, string> | undefined}
+ */
+export const quorumOf = (state, group) => [group.master, ...group.members]
+  .filter(id => !state.nodes.get(id)?.silent).map(id => infoOf(state, id)).find(info => info.quorum_status);
+
+/** @param {Record<string, string>} info */
+export const inSyncSet = info => (info.quorum_in_sync ?? '').split(' ').filter(Boolean).map(address => address.replace(/^(localhost|::1):/, '127.0.0.1:'));
+
+/**
+ * Returns the voter status of the reachable sentinel that is best connected.
+ * @param {State} state
+ * @param {Group} group
+ */
+function votersOf(state, group) {
+  return group.sentinels.filter(id => !state.nodes.get(id)?.silent)
+    .flatMap(id => Object.entries(state.info.get(id)?.Sentinel ?? {}))
+    .filter(([field]) => /^quorum\d+$/.test(field))
+    .map(([, text]) => Object.fromEntries(text.split(',').map(part => part.split('='))))
+    .filter(voter => voter.name === group.name)
+    .sort((a, b) => b.majority - a.majority || b.voters_reachable - a.voters_reachable)[0];
+}
+
+/** @param {{state: State, group: Group}} props */
+export function Quorum({state, group}) {
+  const info = quorumOf(state, group);
+  if (!info) return null;
+  const voters = votersOf(state, group);
+  const blocked = state.conditions.find(condition => condition.code === 'quorum-blocked' && group.members.includes(condition.nodes[0]));
+  const members = inSyncSet(info);
+  const number = (/** @type {string} */ field) => count(Number(info[field] ?? -1));
+  const status = info.quorum_status === 'ok' && voters?.majority === '0' ? ['warn', t('ui.no-voter-majority')] : STATUS[info.quorum_status];
+  return h('section', {class: 'panel', id: 'quorum'},
+    h('div', {class: 'panelhead'}, h('h2', null, t('ui.quorum-mode')), badge(...(/** @type {[string, string]} */ (status) ?? ['alert', t('ui.no-master-reachable')]))),
+    facts([
+      [t('ui.epoch'), h('span', {id: 'quorum-epoch'}, number('quorum_epoch'))],
+      [t('ui.committed-offset'), h('span', {id: 'quorum-offset'}, number('quorum_committed_offset'))],
+      [t('ui.held-replies'), number('quorum_held_replies')],
+      [t('ui.voters'), h('span', {id: 'quorum-voters'}, voters ? t('ui.n-all-reachable', {n: voters.voters_reachable, all: voters.voters}) : t('ui.unknown'))],
+      voters?.leader && [t('ui.raft-leader'), voters.leader],
+      [t('ui.in-sync-set-at', {n: number('quorum_min_in_sync')}), h('span', {class: 'members', id: 'in-sync'}, members.length === 0 ? '–' : members.map(id =>
+        h('a', {key: id, class: `badge ${state.nodes.get(id)?.silent ? 'alert' : 'ok'}`, href: href('node', id)}, icon(id === group.master ? 'master' : 'replica'), id)))],
+    ]),
+    blocked && h('p', {class: 'failure', id: 'quorum-blocked'}, localized(blocked, 'detail'), ' ', h('b', null, localized(blocked, 'advice'))));
+}

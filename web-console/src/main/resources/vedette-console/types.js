@@ -1,0 +1,32 @@
+// The types of the live state, for JSDoc. The page never loads this file.
+
+/**
+ * @typedef {object} Node
+ * @property {string} id
+ * @property {string} role
+ * @property {string} via
+ * @property {boolean} silent
+ * @property {number} ops
+ * @property {number} memory
+ * @property {number} keys
+ * @property {number} offset
+ * @property {number} lagBytes
+ * @property {number} lagSeconds
+ */
+
+/** @typedef {{name: string, master: string, level: string, guarded: boolean, members: string[], sentinels: string[]}} Group */
+/** @typedef {{master: string, members: string[], slotCount: number, slots: [number, number][]}} Shard */
+/** @typedef {{name: string, slots: string, source: string, target: string, state: string, started: number, keysCopied: number, keysTotal: number}} Migration */
+/** @typedef {{state: string, assignedSlots: number, shards: Shard[], migrations: Migration[]}} Cluster */
+/** @typedef {{level: string, code: string, nodes: string[]}} Condition */
+
+/**
+ * @typedef {object} State
+ * @property {Map<string, Node>} nodes
+ * @property {Map<string, Record<string, Record<string, string>>>} info INFO by node, section and field.
+ * @property {Group[]} families
+ * @property {Cluster[]} clusters
+ * @property {Condition[]} conditions
+ */
+
+export {};
