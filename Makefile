@@ -6,7 +6,7 @@ MVN = $(MAVEN_ENV) mvn -B -ntp
 .PHONY: bench-migration test-resharding
 .PHONY: bench-cluster-failover test-control-plane bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
-.PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
+.PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
 	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
 	bench-proportion bench-first-calls bench-console format
@@ -72,6 +72,10 @@ test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs;
 
 test-resharding: ## Slot migrations with killed nodes, a 500 MB key, TLS and a write quorum; Hazelcast discovery; 3 min.
 	$(MAVEN_ENV) mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ReshardingFaults \
+		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+
+screenshots: ## Regenerate the console's screenshots for the README and the manual; 3 min.
+	$(MAVEN_ENV) mvn -B -ntp -q -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ManualScreenshots \
 		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
