@@ -109,8 +109,9 @@ public final class PauseProbe {
                             });
                 })
                 .onComplete(done -> {
-                    boolean refused = ready.failed() || done.cause() instanceof Refusal refusal
-                            && String.valueOf(refusal.getMessage()).contains("NOPERM");
+                    boolean refused = ready.failed()
+                            || done.cause() instanceof Refusal refusal
+                                    && String.valueOf(refusal.getMessage()).contains("NOPERM");
                     target.busy = false;
                     target.nextMillis = clock.getAsLong() + (refused ? REFUSED_MILLIS : INTERVAL_MILLIS);
                     if (done.failed() || target.removed) {
