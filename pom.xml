@@ -292,6 +292,8 @@
                 <excludePackageNames>*.impl</excludePackageNames>
                 <doclint>all,-missing</doclint>
                 <detectOfflineLinks>false</detectOfflineLinks>
+                <!-- Ratis has a jar whose name is not a valid module name, so use the class path. -->
+                <legacyMode>true</legacyMode>
                 <quiet>true</quiet>
               </configuration>
               <executions><execution><goals><goal>jar</goal></goals></execution></executions>
