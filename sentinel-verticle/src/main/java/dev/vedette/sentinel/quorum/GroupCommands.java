@@ -5,6 +5,7 @@ import dev.vedette.consensus.Voter;
 import dev.vedette.sentinel.control.HostPort;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
+import dev.vedette.sentinel.decide.DatasetSummary;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
@@ -76,6 +77,11 @@ record GroupCommands(QuorumGroup group, Master master, ConsensusMember member, C
         String refusal = RecoveryRules.againstForcedPromotion(rules, force);
         if (refusal != null) {
             return Future.failedFuture(refusal);
+        }
+        if (wanted == null
+                && rules.reports().stream()
+                        .anyMatch(report -> !report.loading() && keys(report) == DatasetSummary.KEYS_UNKNOWN)) {
+            return Future.failedFuture("A server has not reported its keys yet. Repeat the command in a moment");
         }
         NodeReport chosen = wanted == null
                 ? RecoveryRules.bestCopy(rules, this::keys)

@@ -9,6 +9,7 @@ import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Info;
+import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.QuorumView;
 import dev.vedette.sentinel.decide.Rules;
@@ -211,8 +212,9 @@ final class QuorumGroup {
         });
         if (environment.nowMs() >= discoveryDueMs) {
             discoveryDueMs = environment.nowMs() + DISCOVERY_MS;
-            if (!master.node().health().down()) {
-                environment.links().info(master.linkTo(master.node().address()), Info.Role.MASTER);
+            LinkId.ToNode link = master.linkTo(master.node().address());
+            if (environment.links().pendingCommands(link) <= 1) {
+                environment.links().info(link, Info.Role.MASTER);
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -52,16 +53,29 @@ public final class RecoveryRules {
             return "An in-sync copy is available, so no recovery is needed. To change the master, use "
                     + (rules.map().sharded() ? "CLUSTER" : "SENTINEL") + " FAILOVER";
         }
-        ClusterMap map = rules.map();
-        List<Node> missing = map.nodes().values().stream()
-                .filter(node -> rules.shard().inSync().stream()
-                        .anyMatch(copy -> copy.nodeId().equals(node.id()) && !rules.isDestroyed(copy)))
-                .toList();
+        List<Node> missing = new ArrayList<>();
+        for (Node node : rules.map().nodes().values()) {
+            if (!node.shardId().equals(rules.shard().id())) {
+                continue;
+            }
+            List<NodeReport> there = rules.reports().stream()
+                    .filter(report -> report.nodeId().equals(node.id())
+                            || report.endpoint().sameAddress(node.endpoint()))
+                    .toList();
+            if (there.isEmpty()) {
+                missing.add(node);
+            } else if (there.stream()
+                    .anyMatch(report ->
+                            report.nodeId().equals(node.id()) && !report.loading() && !rules.isRegistered(report))) {
+                // Otherwise the first server to register would be promoted, even if it is empty.
+                return "The server at " + node.endpoint() + " has just started. Repeat the command in a moment";
+            }
+        }
         if (force) {
             return null;
         }
         if (!missing.isEmpty()) {
-            return "These servers are unreachable or loading, and may have every confirmed write: " + addresses(missing)
+            return "These servers are unreachable, and may have more data: " + addresses(missing)
                     + ". Start them and wait, or add FORCE to continue without them";
         }
         return rules.reports().stream().anyMatch(NodeReport::loading)

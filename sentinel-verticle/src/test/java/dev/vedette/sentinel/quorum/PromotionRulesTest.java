@@ -132,6 +132,23 @@ class PromotionRulesTest {
     }
 
     @Test
+    void recoveryWaitsForEveryRunningServerToRegister() {
+        restart(m, "new");
+        restart(p, "new");
+        q.startId = "again";
+        q.copyId = "new";
+        assertNotNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), true));
+    }
+
+    @Test
+    void recoveryWithoutAServerOutsideTheSetNeedsForceToo() {
+        map = Groups.inSync(map, "m", "p");
+        restart(m, "new");
+        restart(p, "new");
+        assertNotNull(RecoveryRules.againstForcedPromotion(rules(m, p), false));
+    }
+
+    @Test
     void theBestCopyHasKeysAndThenTheHighestOffset() {
         m.offset = 900;
         q.offset = 200;
