@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A running master with its replicas and sentinels, on the loopback interface.
+ * A running master with its replicas and sentinels, or a cluster, on the loopback interface.
  *
  * <pre>{@code
  * try (VedetteDeployment redis = VedetteDeployment.start(new VedetteOptions().setReplicas(2).setSentinels(3))) {
@@ -45,14 +45,20 @@ public interface VedetteDeployment extends AutoCloseable {
 
     /**
      * Returns the current master: the one that the sentinels announce or, without sentinels, the server that has the
-     * role. That is still the failed master until a failover has replaced it.
+     * role. That is still the failed master until a failover has replaced it. In a cluster, it is the first shard's.
      */
     VedetteNode master();
 
-    /** Returns all servers except the current {@link #master}, whether or not they are running. */
+    /** Returns the current master of each shard, in the order of their slots. Without shards, there is one. */
+    List<VedetteNode> masters();
+
+    /** Returns the current master of the shard that holds the key. Without shards, that is {@link #master}. */
+    VedetteNode masterOf(String key);
+
+    /** Returns all servers except the current {@link #masters}, whether or not they are running. */
     List<VedetteNode> replicas();
 
-    /** Returns all servers in a fixed order, starting with the initial master. */
+    /** Returns all servers in a fixed order, starting with the initial masters. */
     List<VedetteNode> servers();
 
     /** Returns all sentinels in a fixed order. */
@@ -74,10 +80,10 @@ public interface VedetteDeployment extends AutoCloseable {
      */
     URI sentinelUri();
 
-    /** Returns the {@code spring.data.redis.*} properties for Spring Boot. They use the sentinels, if there are any. */
+    /** Returns the {@code spring.data.redis.*} properties for Spring Boot. They use the sentinels or shards, if there are any. */
     Map<String, String> springProperties();
 
-    /** Returns the {@code quarkus.redis.*} properties for Quarkus. They use the sentinels, if there are any. */
+    /** Returns the {@code quarkus.redis.*} properties for Quarkus. They use the sentinels or shards, if there are any. */
     Map<String, String> quarkusProperties();
 
     /**
@@ -95,10 +101,10 @@ public interface VedetteDeployment extends AutoCloseable {
     /**
      * Waits until the sentinels have replaced the master, and every running node that can reach the new master follows
      * it. The master to be replaced is the one at the start, or at the last {@code awaitFailover}, {@link #awaitStable}
-     * or {@link #reset}, so the failover may already be over.
+     * or {@link #reset}, so the failover may already be over. In a cluster, waits for a failover of any shard.
      *
      * @return the new master
-     * @throws IllegalStateException if there are no sentinels or no replicas
+     * @throws IllegalStateException if there are no replicas, or neither sentinels nor shards
      * @throws VedetteException after the {@linkplain VedetteOptions#setTimeout timeout}, naming the unmet condition
      */
     VedetteNode awaitFailover();

@@ -27,6 +27,8 @@ public final class VedetteOptions {
 
     private int replicas;
     private int sentinels;
+    private int shards;
+    private boolean writeQuorum;
     private int port;
     private @Nullable String password;
     private String masterName = DEFAULT_MASTER_NAME;
@@ -45,6 +47,8 @@ public final class VedetteOptions {
     public VedetteOptions(VedetteOptions other) {
         replicas = other.replicas;
         sentinels = other.sentinels;
+        shards = other.shards;
+        writeQuorum = other.writeQuorum;
         port = other.port;
         password = other.password;
         masterName = other.masterName;
@@ -62,7 +66,7 @@ public final class VedetteOptions {
         return replicas;
     }
 
-    /** Sets the number of replicas, from 0 (the default) to 32. */
+    /** Sets the number of replicas of each master, from 0 (the default) to 32. */
     public VedetteOptions setReplicas(int replicas) {
         this.replicas = checkRange("replicas", replicas, NODES_MAX);
         return this;
@@ -76,6 +80,34 @@ public final class VedetteOptions {
     /** Sets the number of sentinels, from 0 (the default) to 32. Their quorum is a majority. */
     public VedetteOptions setSentinels(int sentinels) {
         this.sentinels = checkRange("sentinels", sentinels, NODES_MAX);
+        return this;
+    }
+
+    /** Returns the number of shards, or 0 if the servers do not run in cluster mode. */
+    public int getShards() {
+        return shards;
+    }
+
+    /**
+     * Starts a cluster with this many masters, up to 32, and divides the slots evenly among them. A cluster has no
+     * sentinels. The default, 0, starts no cluster.
+     */
+    public VedetteOptions setShards(int shards) {
+        this.shards = checkRange("shards", shards, NODES_MAX);
+        return this;
+    }
+
+    /** Returns whether the servers run in quorum mode. */
+    public boolean isWriteQuorum() {
+        return writeQuorum;
+    }
+
+    /**
+     * Sets {@code write-quorum majority}, so that no failover loses an acknowledged write. This needs replicas and,
+     * except in a cluster, at least three sentinels. With only one replica, the loss of a server blocks writes.
+     */
+    public VedetteOptions setWriteQuorum(boolean writeQuorum) {
+        this.writeQuorum = writeQuorum;
         return this;
     }
 
@@ -121,7 +153,7 @@ public final class VedetteOptions {
         return downAfter;
     }
 
-    /** Sets how long a node must be unresponsive before the sentinels consider it down. */
+    /** Sets how long a node must be unresponsive before it counts as down. In a cluster, this is {@code cluster-node-timeout}. */
     public VedetteOptions setDownAfter(Duration downAfter) {
         this.downAfter = checkRange("downAfter", downAfter);
         return this;

@@ -40,11 +40,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VedetteExtension.class)
 public @interface VedetteTest {
 
-    /** The number of replicas. */
+    /** The number of replicas of each master. */
     int replicas() default 0;
 
     /** The number of sentinels. Their quorum is a majority. */
     int sentinels() default 0;
+
+    /** The number of masters of a cluster; 0 for no cluster. See {@link VedetteOptions#setShards}. */
+    int shards() default 0;
+
+    /** Whether the servers run in quorum mode. See {@link VedetteOptions#setWriteQuorum}. */
+    boolean writeQuorum() default false;
 
     /** The servers' password; empty for none. */
     String password() default "";
@@ -52,7 +58,7 @@ public @interface VedetteTest {
     /** The name under which the sentinels monitor the master. */
     String masterName() default VedetteOptions.DEFAULT_MASTER_NAME;
 
-    /** How long a node must be unresponsive before the sentinels consider it down. */
+    /** How long a node must be unresponsive before it counts as down. */
     long downAfterMillis() default VedetteOptions.DEFAULT_DOWN_AFTER_MILLIS;
 
     /** The limit for starting the deployment and for each wait. */

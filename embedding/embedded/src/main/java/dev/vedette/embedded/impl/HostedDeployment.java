@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 public final class HostedDeployment implements VedetteDeployment {
 
     private static final long POLL_MILLIS = 20;
+    private static final int VOTERS_MIN = 3;
     private static final Duration ADVANCE_MAX = Duration.ofDays(365_250);
 
     private final Host host;
@@ -38,6 +39,7 @@ public final class HostedDeployment implements VedetteDeployment {
 
     /** See {@link VedetteDeployment#start(VedetteOptions)}. Keeps the options. */
     public static VedetteDeployment start(VedetteOptions options) {
+        validate(options);
         HostedDeployment deployment = new HostedDeployment(launch(options), options);
         try {
             deployment.open();
@@ -50,6 +52,23 @@ public final class HostedDeployment implements VedetteDeployment {
             }
             throw failure;
         }
+    }
+
+    private static void validate(VedetteOptions options) {
+        if (options.getShards() > 0 && options.getSentinels() > 0) {
+            throw new IllegalArgumentException(
+                    "A cluster fails over without sentinels; set either shards or sentinels");
+        }
+        int voters = options.getShards() > 0 ? serverCount(options) : options.getSentinels();
+        if (options.isWriteQuorum() && (options.getReplicas() == 0 || voters < VOTERS_MIN)) {
+            throw new IllegalArgumentException(
+                    "writeQuorum needs replicas and at least three voters, such as replicas = 2"
+                            + " with sentinels = 3 or shards = 3");
+        }
+    }
+
+    private static int serverCount(VedetteOptions options) {
+        return Math.max(1, options.getShards()) * (options.getReplicas() + 1);
     }
 
     private static Host launch(VedetteOptions options) {
@@ -71,6 +90,8 @@ public final class HostedDeployment implements VedetteDeployment {
                 "open",
                 "replicas=" + options.getReplicas(),
                 "sentinels=" + options.getSentinels(),
+                "shards=" + options.getShards(),
+                "write-quorum=" + options.isWriteQuorum(),
                 "port=" + options.getPort(),
                 "password=" + Objects.requireNonNullElse(options.getPassword(), ""),
                 "master-name=" + options.getMasterName(),
@@ -80,7 +101,7 @@ public final class HostedDeployment implements VedetteDeployment {
                 "server-config=" + String.join("\n", options.getServerConfig()),
                 "sentinel-config=" + String.join("\n", options.getSentinelConfig()));
         for (int i = 0; i < reply.size(); i += 2) {
-            boolean server = nodes.size() <= options.getReplicas();
+            boolean server = nodes.size() < serverCount(options);
             nodes.add(new HostedNode(
                     this,
                     server ? "server" : "sentinel",
@@ -99,7 +120,17 @@ public final class HostedDeployment implements VedetteDeployment {
 
     @Override
     public VedetteNode master() {
-        return server(call("master").get(0));
+        return masters().get(0);
+    }
+
+    @Override
+    public List<VedetteNode> masters() {
+        return call("masters").stream().map(this::server).toList();
+    }
+
+    @Override
+    public VedetteNode masterOf(String key) {
+        return server(call("master-of", key).get(0));
     }
 
     private VedetteNode server(String port) {
@@ -111,18 +142,18 @@ public final class HostedDeployment implements VedetteDeployment {
 
     @Override
     public List<VedetteNode> replicas() {
-        VedetteNode master = master();
-        return servers().stream().filter(server -> !server.equals(master)).toList();
+        List<VedetteNode> masters = masters();
+        return servers().stream().filter(server -> !masters.contains(server)).toList();
     }
 
     @Override
     public List<VedetteNode> servers() {
-        return List.copyOf(nodes.subList(0, options.getReplicas() + 1));
+        return List.copyOf(nodes.subList(0, serverCount(options)));
     }
 
     @Override
     public List<VedetteNode> sentinels() {
-        return List.copyOf(nodes.subList(options.getReplicas() + 1, nodes.size()));
+        return List.copyOf(nodes.subList(serverCount(options), nodes.size()));
     }
 
     @Override
@@ -158,7 +189,8 @@ public final class HostedDeployment implements VedetteDeployment {
     }
 
     private ClientSettings clientSettings() {
-        return new ClientSettings(sentinels(), masterName(), options.getPassword());
+        return new ClientSettings(
+                sentinels(), options.getShards() > 0 ? servers() : List.of(), masterName(), options.getPassword());
     }
 
     @Override
@@ -190,9 +222,9 @@ public final class HostedDeployment implements VedetteDeployment {
 
     @Override
     public VedetteNode awaitFailover() {
-        if (options.getSentinels() == 0 || options.getReplicas() == 0) {
+        if (options.getSentinels() + options.getShards() == 0 || options.getReplicas() == 0) {
             throw new IllegalStateException(
-                    "A failover needs replicas and sentinels, such as replicas = 2 and sentinels = 3");
+                    "A failover needs replicas and sentinels, such as replicas = 2 and sentinels = 3, or replicas and shards");
         }
         return await("check-failover", "No failover has finished");
     }

@@ -68,6 +68,8 @@ final class ClassDeployment {
             deployment = VedetteDeployment.start(new VedetteOptions()
                     .setReplicas(annotation.replicas())
                     .setSentinels(annotation.sentinels())
+                    .setShards(annotation.shards())
+                    .setWriteQuorum(annotation.writeQuorum())
                     .setPassword(annotation.password())
                     .setMasterName(annotation.masterName())
                     .setDownAfter(Duration.ofMillis(annotation.downAfterMillis()))

@@ -2,7 +2,6 @@ package dev.vedette.vertx.impl;
 
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +38,12 @@ final class Deadline {
     }
 
     void join(Thread thread) throws IOException {
-        if (!uninterruptibly(nanos -> thread.join(Duration.ofNanos(nanos)))) {
+        // A group lists a thread that is just starting or ending, which join(Duration) may reject as not started.
+        boolean ended = uninterruptibly(nanos -> {
+            TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
+            return !thread.isAlive();
+        });
+        if (!ended) {
             throw new IOException("the thread " + thread.getName() + " has not ended after " + millis + " ms");
         }
     }

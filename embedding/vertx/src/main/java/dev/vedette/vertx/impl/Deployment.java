@@ -1,9 +1,11 @@
 package dev.vedette.vertx.impl;
 
 import dev.vedette.store.StoreServer;
+import dev.vedette.store.keyspace.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,10 +32,13 @@ final class Deployment {
     private final List<Node> servers = new ArrayList<>();
     private final List<Node> sentinels = new ArrayList<>();
     private final Topology topology;
+    private final ClusterTopology cluster;
     private @Nullable Path temporaryDirectory;
     private boolean started;
-    /** The master when the deployment was last found stable. */
-    private @Nullable Node stableMaster;
+    /** The master of each shard when the deployment was last found stable. */
+    private List<Node> stableMasters = List.of();
+
+    private @Nullable Node promoted;
 
     private interface Check {
         void run() throws IOException;
@@ -43,6 +48,7 @@ final class Deployment {
         this.plan = plan;
         this.shared = new Node.Shared(partitions, loggers, clockOffsetMillis::get);
         this.topology = new Topology(plan, servers, sentinels, partitions);
+        this.cluster = new ClusterTopology(plan, servers, partitions);
     }
 
     Plan plan() {
@@ -67,14 +73,18 @@ final class Deployment {
         } else {
             directory = Path.of(plan.directory());
         }
-        for (int i = 0; i <= plan.replicas(); i++) {
+        for (int i = 0; i < plan.servers(); i++) {
             Path own = directory.resolve("server-" + i);
-            if (Files.exists(own) && plan.replicas() > 0 || i == 0 && Files.exists(directory.resolve("server-1"))) {
+            if ((Files.exists(own) && (plan.servers() > 1 || plan.isCluster()))
+                    || (i == 0 && Files.exists(directory.resolve("server-1")))) {
                 throw new IllegalArgumentException(
                         directory + " holds the files of an earlier deployment. Only a single"
                                 + " server can continue from its own files; delete them or choose another directory.");
             }
             servers.add(new Node(false, new ReservedPort(i == 0 ? plan.port() : 0), own, shared));
+            if (plan.isCluster()) {
+                servers.getLast().reserveClusterPort();
+            }
         }
         for (int i = 0; i < plan.sentinels(); i++) {
             sentinels.add(new Node(true, new ReservedPort(0), directory.resolve("sentinel-" + i), shared));
@@ -87,7 +97,7 @@ final class Deployment {
     private void create() throws IOException {
         Deadline deadline = plan.deadline();
         Node master = servers.getFirst();
-        stableMaster = master;
+        stableMasters = List.copyOf(servers.subList(0, Math.max(1, plan.shards())));
         for (Node server : servers) {
             server.writeConfig(plan.serverText(server, master));
         }
@@ -98,8 +108,11 @@ final class Deployment {
         StoreServer.loadCommands(); // in parallel with the master's thread, which is loading Vert.x
         master.awaitStarted(deadline);
         start(servers.subList(1, servers.size()), deadline);
-        if (servers.size() > 1) {
-            await(() -> topology.checkReplication(master), deadline);
+        if (plan.isCluster()) {
+            await(cluster::form, deadline);
+            await(this::checkStable, deadline);
+        } else if (servers.size() > 1) {
+            await(() -> topology.checkLinks(master), deadline);
         }
         if (!sentinels.isEmpty()) {
             start(sentinels, deadline);
@@ -143,34 +156,61 @@ final class Deployment {
         }
     }
 
-    Node stableMaster() {
-        return Objects.requireNonNull(stableMaster, "not open");
+    /** Returns the master of the first shard that the last successful check found replaced, or else of the first shard. */
+    Node promoted() {
+        return Objects.requireNonNullElse(promoted, stableMasters.getFirst());
     }
 
-    Node master() {
-        return servers.size() == 1 ? servers.getFirst() : topology.master(stableMaster());
+    /** Returns the current master of each shard. A replication group has one. */
+    List<Node> masters() {
+        if (servers.size() == 1) {
+            return stableMasters;
+        }
+        return plan.isCluster() ? cluster.masters(stableMasters) : List.of(topology.master(stableMasters.getFirst()));
+    }
+
+    Node masterOf(String key) throws IOException {
+        return plan.isCluster()
+                ? cluster.masterOf(HashSlot.of(key.getBytes(StandardCharsets.UTF_8)))
+                : masters().getFirst();
     }
 
     /** Throws an IOException that names the first reason why the deployment is not stable. */
     void checkStable() throws IOException {
-        checkStable(master());
+        checkStable(masters());
     }
 
-    private void checkStable(Node master) throws IOException {
-        topology.checkReplication(master);
-        topology.checkSentinels(master);
-        stableMaster = master;
+    private void checkStable(List<Node> masters) throws IOException {
+        if (plan.isCluster()) {
+            cluster.check(masters);
+        } else {
+            topology.checkReplication(masters.getFirst());
+            topology.checkSentinels(masters.getFirst());
+            topology.checkVoters(masters.getFirst());
+        }
+        promoted = masters.stream()
+                .filter(master -> !stableMasters.contains(master))
+                .findFirst()
+                .orElse(null);
+        stableMasters = masters;
     }
 
     /** Like {@link #checkStable()}, but also requires a new master. */
     void checkFailover() throws IOException {
-        Node master = master();
-        if (master.equals(stableMaster)) {
-            throw new IOException("the sentinels still announce the " + master + ". A failover needs a failed master,"
-                    + " a majority of the sentinels, and a replica that they can reach.");
+        List<Node> masters = masters();
+        if (stableMasters.containsAll(masters)) {
+            throw new IOException(
+                    plan.isCluster()
+                            ? "all shards still have their masters. A failover needs a failed master, a majority of the voters,"
+                                    + " and a replica that they can reach."
+                            : "the sentinels still announce the " + masters.getFirst()
+                                    + ". A failover needs a failed master,"
+                                    + " a majority of the sentinels, and a replica that they can reach.");
         }
-        topology.checkMajority(master);
-        checkStable(master);
+        if (!plan.isCluster()) {
+            topology.checkMajority(masters.getFirst());
+        }
+        checkStable(masters);
     }
 
     void setClockOffset(long millis) {
@@ -185,16 +225,21 @@ final class Deployment {
         }
         try {
             restart(nodes().stream().filter(node -> !node.isRunning()).toList());
-            if (sentinels.isEmpty()) {
+            if (sentinels.isEmpty() && !plan.isCluster()) {
                 restoreRoles();
             }
             Deadline deadline = new Deadline(Math.min(plan.timeoutMillis(), RECOVERY_MILLIS_MAX));
             try {
-                checkStable(stableMaster());
+                checkStable(stableMasters);
             } catch (IOException changed) {
                 await(this::checkStable, deadline);
             }
-            flush();
+            for (Node master : stableMasters) {
+                flush(master);
+            }
+            for (Node server : servers) {
+                server.deleteDumps();
+            }
         } catch (IOException e) {
             shared.loggers()
                     .apply("dev.vedette.embedded")
@@ -210,26 +255,23 @@ final class Deployment {
     /** Undoes any REPLICAOF or FAILOVER. The commands do nothing if the roles are unchanged. */
     private void restoreRoles() throws IOException {
         Node master = servers.getFirst();
-        stableMaster = master;
+        stableMasters = List.of(master);
         Queries.server(master, List.of(List.of("REPLICAOF", "NO", "ONE")));
         for (Node replica : servers.subList(1, servers.size())) {
             Queries.server(replica, List.of(List.of("REPLICAOF", Plan.HOST, Integer.toString(master.port()))));
         }
     }
 
-    private void flush() throws IOException {
+    private void flush(Node master) throws IOException {
         String timeout = Integer.toString(Queries.TIMEOUT_MILLIS);
         Reply acknowledged = Queries.server(
-                stableMaster(),
+                master,
                 List.of(
                         List.of("FLUSHALL"),
                         List.of("FUNCTION", "FLUSH"),
                         List.of("WAIT", Integer.toString(plan.replicas()), timeout)));
         if (!(acknowledged instanceof Reply.Int(long count) && count >= plan.replicas())) {
             throw new IOException("not all replicas acknowledged FLUSHALL");
-        }
-        for (Node server : servers) {
-            server.deleteDumps();
         }
     }
 

@@ -57,7 +57,7 @@ final class FaultyChannel extends NioSocketChannel {
         @Override
         public void connect(
                 ChannelHandlerContext context, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
-            peer = ((InetSocketAddress) remote).getPort();
+            peer = partitions.owner(((InetSocketAddress) remote).getPort());
             if (!isBlocked()) {
                 context.connect(remote, local, promise);
                 return;

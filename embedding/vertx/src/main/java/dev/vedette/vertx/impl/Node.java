@@ -6,6 +6,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -24,6 +25,7 @@ final class Node {
     private final Path directory;
     private final Shared shared;
     private final String sentinelId;
+    private @Nullable ReservedPort clusterPort;
     private @Nullable NodeProcess process;
 
     Node(boolean sentinel, ReservedPort port, Path directory, Shared shared) {
@@ -38,6 +40,16 @@ final class Node {
 
     int port() {
         return port.port();
+    }
+
+    /** Reserves the port on which a server's voter listens in cluster mode. */
+    void reserveClusterPort() throws IOException {
+        clusterPort = new ReservedPort(0);
+        shared.partitions.addPort(port(), clusterPort.port());
+    }
+
+    int clusterPort() {
+        return Objects.requireNonNull(clusterPort, "not in cluster mode").port();
     }
 
     Path directory() {
@@ -71,6 +83,9 @@ final class Node {
     /** Starts the node without waiting for it. The previous process must have ended. */
     void start() throws IOException {
         port.beforeListening();
+        if (clusterPort != null) {
+            clusterPort.beforeListening();
+        }
         process = NodeProcess.start(new NodeTransport(port(), shared.partitions), this::verticle);
     }
 
@@ -160,6 +175,9 @@ final class Node {
 
     void releasePort() throws IOException {
         port.close();
+        if (clusterPort != null) {
+            clusterPort.close();
+        }
     }
 
     @Override

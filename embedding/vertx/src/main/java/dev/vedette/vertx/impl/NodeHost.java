@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   request                                          reply
  *   open NAME=VALUE...                               each node's port and directory; see {@link Plan}
- *   master                                           port
+ *   masters                                          the port of each shard's master
+ *   master-of KEY                                    port
  *   check-stable, check-failover                     master's port, unmet condition or empty string
  *   is-running PORT                                  true or false
  *   kill, shutdown, restart, pause, resume, heal PORT
@@ -42,7 +43,13 @@ public final class NodeHost implements UnaryOperator<List<String>> {
         try {
             return switch (name) {
                 case "open" -> open(Plan.parse(arguments));
-                case "master" -> List.of(Integer.toString(deployment().master().port()));
+                case "masters" ->
+                    deployment().masters().stream()
+                            .map(master -> Integer.toString(master.port()))
+                            .toList();
+                case "master-of" ->
+                    List.of(Integer.toString(
+                            deployment().masterOf(arguments.getFirst()).port()));
                 case "check-stable", "check-failover" -> check(name.equals("check-failover"));
                 case "is-running" ->
                     List.of(Boolean.toString(node(arguments.getFirst()).isRunning()));
@@ -78,7 +85,7 @@ public final class NodeHost implements UnaryOperator<List<String>> {
         } catch (IOException unmet) {
             problem = String.valueOf(unmet.getMessage());
         }
-        return List.of(Integer.toString(deployment().stableMaster().port()), problem);
+        return List.of(Integer.toString(deployment().promoted().port()), problem);
     }
 
     private void perform(String name, List<String> arguments) throws IOException {

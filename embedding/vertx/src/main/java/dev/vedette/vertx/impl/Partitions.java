@@ -13,10 +13,22 @@ final class Partitions {
     private record Pair(int first, int second) {}
 
     private final Set<Pair> separated = ConcurrentHashMap.newKeySet();
-    /** The node that opened a connection, by the connection's source and destination ports. */
+    /** The node that opened a connection, by the connection's source port and destination node. */
     private final Map<Pair, Integer> initiators = new ConcurrentHashMap<>();
+    /** The nodes of the ports other than their own. */
+    private final Map<Integer, Integer> owners = new ConcurrentHashMap<>();
     /** Notified after each heal. */
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
+
+    /** Registers a further port on which a node listens. */
+    void addPort(int node, int port) {
+        owners.put(port, node);
+    }
+
+    /** Returns the node that listens on a port. */
+    int owner(int port) {
+        return owners.getOrDefault(port, port);
+    }
 
     void separate(int node, int other) {
         separated.add(new Pair(node, other));
@@ -42,16 +54,16 @@ final class Partitions {
         waiting.remove(listener);
     }
 
-    void opened(int node, int sourcePort, int destinationPort) {
-        initiators.put(new Pair(sourcePort, destinationPort), node);
+    void opened(int node, int sourcePort, int destination) {
+        initiators.put(new Pair(sourcePort, destination), node);
     }
 
-    void closed(int sourcePort, int destinationPort) {
-        initiators.remove(new Pair(sourcePort, destinationPort));
+    void closed(int sourcePort, int destination) {
+        initiators.remove(new Pair(sourcePort, destination));
     }
 
     /** Returns the node that opened a connection, or {@link #NO_NODE}. */
-    int initiator(int sourcePort, int destinationPort) {
-        return initiators.getOrDefault(new Pair(sourcePort, destinationPort), NO_NODE);
+    int initiator(int sourcePort, int destination) {
+        return initiators.getOrDefault(new Pair(sourcePort, destination), NO_NODE);
     }
 }

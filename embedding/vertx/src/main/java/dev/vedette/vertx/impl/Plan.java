@@ -13,6 +13,8 @@ import java.util.Set;
 /**
  * The options of a deployment, and the configuration files that follow from them.
  *
+ * @param replicas per shard in cluster mode
+ * @param shards 0 unless the servers run in cluster mode
  * @param port the initial master's port, or 0 for a free one
  * @param password empty for none
  * @param directory empty for a temporary one
@@ -22,6 +24,8 @@ import java.util.Set;
 record Plan(
         int replicas,
         int sentinels,
+        int shards,
+        boolean writeQuorum,
         int port,
         String password,
         String masterName,
@@ -48,6 +52,8 @@ record Plan(
         return new Plan(
                 Integer.parseInt(value(values, "replicas")),
                 Integer.parseInt(value(values, "sentinels")),
+                Integer.parseInt(value(values, "shards")),
+                Boolean.parseBoolean(value(values, "write-quorum")),
                 Integer.parseInt(value(values, "port")),
                 value(values, "password"),
                 value(values, "master-name"),
@@ -75,6 +81,14 @@ record Plan(
         return config;
     }
 
+    boolean isCluster() {
+        return shards > 0;
+    }
+
+    int servers() {
+        return Math.max(1, shards) * (replicas + 1);
+    }
+
     int quorum() {
         return sentinels / 2 + 1;
     }
@@ -96,7 +110,14 @@ record Plan(
             line(text, "requirepass", quoted(password));
             line(text, "masterauth", quoted(password));
         }
-        if (!server.equals(master)) {
+        if (writeQuorum) {
+            line(text, "write-quorum majority");
+        }
+        if (isCluster()) {
+            line(text, "cluster-enabled yes");
+            line(text, "cluster-port", server.clusterPort());
+            line(text, "cluster-node-timeout", downAfterMillis);
+        } else if (!server.equals(master)) {
             line(text, "replicaof", HOST, master.port());
         }
         return text + serverConfig + "\n";

@@ -40,13 +40,17 @@ final class Queries {
 
     /** Returns the fields of a server's INFO replication. */
     static Map<String, String> replication(Node server) throws IOException {
-        String info = text(server(server, List.of(List.of("INFO", "replication"))));
+        return info(server, "replication");
+    }
+
+    static Map<String, String> info(Node server, String section) throws IOException {
+        String info = text(server(server, List.of(List.of("INFO", section))));
         Map<String, String> fields = new HashMap<>();
         InfoFields.parse(info).sections().values().forEach(fields::putAll);
         return fields;
     }
 
-    /** Returns a sentinel's replies to {@code SENTINEL <subcommand> <masterName>}. */
+    /** Returns a sentinel's replies to {@code SENTINEL <subcommand> <masterName>}. A subcommand may have two words. */
     static List<Reply> sentinel(Node sentinel, String masterName, String... subcommands) throws IOException {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.setTcpNoDelay(true);
@@ -59,7 +63,7 @@ final class Queries {
             }
             List<Reply> replies = new ArrayList<>();
             for (String subcommand : subcommands) {
-                replies.add(ask(socket, decoder, "SENTINEL", subcommand, masterName));
+                replies.add(ask(socket, decoder, ("SENTINEL " + subcommand + " " + masterName).split(" ", -1)));
             }
             return replies;
         } catch (IOException | RespFormatException e) {

@@ -52,8 +52,27 @@ record Topology(Plan plan, List<Node> servers, List<Node> sentinels, Partitions 
         throw new IOException("the " + sentinel + " monitors a master outside the deployment");
     }
 
-    /** Checks that the master is active and that all active servers that can reach it have received its writes. */
+    /** Like {@link #checkLinks}, and in quorum mode also checks that those servers are the in-sync set. */
     void checkReplication(Node master) throws IOException {
+        Map<String, String> info = checkLinks(master);
+        if (info.containsKey("quorum_status")) {
+            require(
+                    "ok".equals(info.get("quorum_status")),
+                    master,
+                    "cannot commit writes yet. " + info.getOrDefault("quorum_blocked_advice", ""));
+            require(
+                    number(info, "quorum_in_sync_count")
+                            == peersOf(master, servers).size() + 1,
+                    master,
+                    "has not updated its in-sync set");
+        }
+    }
+
+    /**
+     * Checks that the master is active and that all active servers that can reach it have received its writes. Returns
+     * the master's INFO replication.
+     */
+    Map<String, String> checkLinks(Node master) throws IOException {
         require(master.isActive(), master, "is the master, but is paused or not running");
         Map<String, String> info = Queries.replication(master);
         require("master".equals(info.get("role")), master, "is a replica");
@@ -69,6 +88,7 @@ record Topology(Plan plan, List<Node> servers, List<Node> sentinels, Partitions 
                     replica,
                     "lags behind the master");
         }
+        return info;
     }
 
     private static boolean isOnline(Map<String, String> masterInfo, Node replica) {
@@ -99,6 +119,18 @@ record Topology(Plan plan, List<Node> servers, List<Node> sentinels, Partitions 
                         isHealthy(others.getOrDefault((long) other.port(), Map.of()), "sentinel"),
                         sentinel,
                         "does not see all sentinels as healthy");
+            }
+        }
+    }
+
+    /** In quorum mode, checks that the active sentinels that can reach the master have joined its Raft group. */
+    void checkVoters(Node master) throws IOException {
+        if (Queries.replication(master).containsKey("quorum_status")) {
+            for (Node sentinel : peersOf(master, sentinels)) {
+                Reply status = Queries.sentinel(sentinel, plan.masterName(), "QUORUM STATUS")
+                        .getFirst();
+                String state = Queries.fields(status).get("state");
+                require("ok".equals(state), sentinel, "is in the voter state " + state);
             }
         }
     }
@@ -142,7 +174,7 @@ record Topology(Plan plan, List<Node> servers, List<Node> sentinels, Partitions 
         return Long.parseLong(fields.getOrDefault(name, "-1"));
     }
 
-    private static void require(boolean condition, Node node, String problem) throws IOException {
+    static void require(boolean condition, Node node, String problem) throws IOException {
         if (!condition) {
             throw new IOException("the " + node + " " + problem);
         }

@@ -1,0 +1,149 @@
+package dev.vedette.vertx.impl;
+
+import static dev.vedette.vertx.impl.Topology.require;
+
+import dev.vedette.store.keyspace.HashSlot;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Forms a cluster and observes its shards. Every method queries the nodes. A check throws an IOException that names the
+ * first unmet condition. Server {@code i} starts in shard {@code i % shards}, and the first servers are the masters.
+ */
+record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
+
+    private static final int SLOTS = HashSlot.COUNT;
+    private static final int FIRST_SLOT_COLUMN = 8;
+
+    /** A line of CLUSTER NODES. */
+    private record Member(Node server, String id, boolean failed, String masterId, List<SlotRange> slots) {
+        int firstSlot() {
+            return slots.stream().mapToInt(SlotRange::first).min().orElse(SLOTS);
+        }
+    }
+
+    private record SlotRange(int first, int last) {
+        static SlotRange parse(String text) {
+            String[] ends = text.split("-", -1);
+            return new SlotRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]));
+        }
+    }
+
+    /** Assigns the slots, introduces all servers to the first, and assigns the replicas. Repeat it until it succeeds. */
+    void form() throws IOException {
+        Node first = servers.getFirst();
+        for (int i = 0; i < servers.size(); i++) {
+            Node server = servers.get(i);
+            Map<String, String> info = info(server);
+            if (i < plan.shards() && "0".equals(info.get("cluster_my_slots"))) {
+                command(server, "ADDSLOTSRANGE", i * SLOTS / plan.shards(), (i + 1) * SLOTS / plan.shards() - 1);
+            }
+            if (i > 0 && "1".equals(info.get("cluster_known_nodes"))) {
+                command(server, "MEET", Plan.HOST, first.port(), first.clusterPort());
+            }
+        }
+        for (int i = plan.shards(); i < servers.size(); i++) {
+            Node replica = servers.get(i);
+            if ("master".equals(Queries.replication(replica).get("role"))) {
+                require(members(replica).size() == servers.size(), replica, "does not know all servers");
+                command(replica, "REPLICATE", command(servers.get(i % plan.shards()), "MYID"));
+            }
+        }
+    }
+
+    /** Returns the masters in the order of their slots, or {@code last} if no server replies. */
+    List<Node> masters(List<Node> last) {
+        try {
+            List<Node> masters = mastersIn(newestView());
+            return masters.isEmpty() ? last : masters;
+        } catch (IOException unresponsive) {
+            return last;
+        }
+    }
+
+    Node masterOf(int slot) throws IOException {
+        return newestView().stream()
+                .filter(member -> member.slots.stream().anyMatch(range -> range.first <= slot && slot <= range.last))
+                .findFirst()
+                .orElseThrow(() -> new IOException("No server owns slot " + slot))
+                .server;
+    }
+
+    /** Checks that the active servers that can reach a master agree on all masters, and that its replicas follow it. */
+    void check(List<Node> masters) throws IOException {
+        List<Member> view = newestView();
+        require(view.size() == servers.size(), masters.getFirst(), "does not know all servers");
+        for (Member master :
+                view.stream().filter(member -> masters.contains(member.server)).toList()) {
+            List<Node> shard = view.stream()
+                    .filter(member -> member.equals(master) || member.masterId.equals(master.id))
+                    .map(Member::server)
+                    .toList();
+            new Topology(plan, shard, List.of(), partitions).checkReplication(master.server);
+        }
+        for (Member member : view) {
+            Node server = member.server;
+            if (server.isActive()
+                    && masters.stream().noneMatch(master -> partitions.separates(master.port(), server.port()))) {
+                require(!member.failed, server, "is still marked as failed");
+                require(mastersIn(members(server)).equals(masters), server, "has an outdated map");
+                require("ok".equals(info(server).get("cluster_state")), server, "reports that the cluster is down");
+            }
+        }
+    }
+
+    private static List<Node> mastersIn(List<Member> view) {
+        return view.stream()
+                .filter(member -> !member.slots.isEmpty())
+                .sorted((a, b) -> Integer.compare(a.firstSlot(), b.firstSlot()))
+                .map(Member::server)
+                .toList();
+    }
+
+    private List<Member> newestView() throws IOException {
+        Node newest = null;
+        long best = -1;
+        for (Node server : servers.stream().filter(Node::isActive).toList()) {
+            long version = Long.parseLong(info(server).getOrDefault("cluster_map_version", "0"));
+            if (version > best) {
+                best = version;
+                newest = server;
+            }
+        }
+        if (newest == null) {
+            throw new IOException("no server is running");
+        }
+        return members(newest);
+    }
+
+    private List<Member> members(Node observer) throws IOException {
+        List<Member> members = new ArrayList<>();
+        for (String line : command(observer, "NODES").lines().toList()) {
+            String[] columns = line.split(" ", -1);
+            List<SlotRange> slots = IntStream.range(FIRST_SLOT_COLUMN, columns.length)
+                    .filter(i -> columns[i].matches("[0-9-]+"))
+                    .mapToObj(i -> SlotRange.parse(columns[i]))
+                    .toList();
+            servers.stream()
+                    .filter(server -> columns[1].contains(":" + server.port() + "@"))
+                    .forEach(server -> members.add(
+                            new Member(server, columns[0], columns[2].contains("fail"), columns[3], slots)));
+        }
+        return members;
+    }
+
+    private static Map<String, String> info(Node server) throws IOException {
+        return Queries.info(server, "cluster");
+    }
+
+    private static String command(Node server, Object... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("CLUSTER"));
+        for (Object argument : arguments) {
+            command.add(argument.toString());
+        }
+        return String.valueOf(Queries.server(server, List.of(command)).text());
+    }
+}
