@@ -9,11 +9,13 @@ import dev.vedette.launcher.node.Signals;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -40,6 +42,9 @@ import picocli.CommandLine.Option;
 public final class DemoCommand implements Callable<Integer> {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+    private static final int SHARDS_MAX = 100;
+    private static final int VOTERS_MIN = 3;
+    private static final int PORT_MAX = 65_535;
 
     @Option(
             names = "--port",
@@ -51,9 +56,17 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--replicas",
             paramLabel = "N",
-            defaultValue = "" + FamilyPlan.DEFAULT_REPLICAS,
-            description = "Number of replicas. Default: ${DEFAULT-VALUE}")
-    private int replicas;
+            description = "Number of replicas of each master. Default: 2, or 1 with --shards and without --quorum")
+    private @Nullable Integer replicas;
+
+    @Option(names = "--quorum", description = "Run in quorum mode, in which a failover loses no acknowledged write.")
+    private boolean quorum;
+
+    @Option(
+            names = "--shards",
+            paramLabel = "N",
+            description = "Run a cluster with this many masters, and without sentinels.")
+    private @Nullable Integer shards;
 
     @Option(
             names = "--sentinel-port",
@@ -65,9 +78,8 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--sentinels",
             paramLabel = "N",
-            defaultValue = "" + FamilyPlan.DEFAULT_SENTINELS,
-            description = "Number of sentinels. Default: ${DEFAULT-VALUE}")
-    private int sentinels;
+            description = "Number of sentinels. Default: " + FamilyPlan.DEFAULT_SENTINELS)
+    private @Nullable Integer sentinels;
 
     @Option(
             names = "--console-port",
@@ -93,8 +105,9 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Directory for configuration, data and logs; the next demo reuses them. Default: ./demo, or a"
-                    + " temporary directory if the current one is not writable")
+            description =
+                    "Directory for configuration, data and logs; the next demo reuses them. Default: ./demo, or a"
+                            + " temporary directory if the current one is not writable; --quorum and --shards use a subdirectory of it")
     private @Nullable Path directory;
 
     @Option(names = "--fresh", description = "Delete the previous demo's data before starting.")
@@ -110,26 +123,25 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Mode mode = new Mode(quorum, Objects.requireNonNullElse(shards, 0));
         FamilyPlan plan;
         try {
-            plan = new FamilyPlan(
-                    chosenDirectory(),
-                    port,
-                    replicas,
-                    sentinelPort,
-                    sentinels,
-                    noConsole ? 0 : consolePort,
-                    downAfterMillis);
+            plan = plan(mode);
         } catch (IllegalArgumentException e) {
             out.println(e.getMessage());
             return 1;
         }
-        Optional<String> taken = takenPort(plan);
+        Optional<String> taken = takenPort(plan).or(() -> takenClusterPort(plan, mode));
         if (taken.isPresent()) {
             out.println(taken.get());
             return 1;
         }
-        new FamilyFiles(plan).prepare(fresh);
+        try {
+            new FamilyFiles(plan, mode).prepare(fresh);
+        } catch (IOException e) {
+            out.println(e instanceof FileSystemException ? "Cannot write the demo's files: " + e : e.getMessage());
+            return 1;
+        }
         CountDownLatch stop = new CountDownLatch(1);
         Signals.handle(signal -> stop.countDown(), "INT", "TERM", "HUP");
         if (inProcess) {
@@ -139,9 +151,9 @@ public final class DemoCommand implements Callable<Integer> {
                         ? new VedetteFamily(plan)
                         : new ProcessFamily(plan, Installation.home(), this::ended);
                 BackgroundBuild caches = new BackgroundBuild()) {
-            FamilyStart start = new FamilyStart(family, plan, new Progress(family), START_TIMEOUT, stop);
+            FamilyStart start = new FamilyStart(family, plan, mode, new Progress(family), START_TIMEOUT, stop);
             if (start.run()) {
-                new Guide(family, plan, out).show(secondsSinceStart());
+                new Guide(family, plan, mode, out).show(secondsSinceStart());
                 ready = true;
                 plan.nodes().stream()
                         .filter(node -> family.end(node).isPresent())
@@ -158,6 +170,45 @@ public final class DemoCommand implements Callable<Integer> {
         }
         out.println("All stopped. Configuration, data and logs are in " + plan.directory());
         return 0;
+    }
+
+    /** Throws an IllegalArgumentException if an option is out of range or contradicts another. */
+    private FamilyPlan plan(Mode mode) {
+        require(
+                shards == null || (shards >= 1 && shards <= SHARDS_MAX),
+                "The number of shards must be 1 to " + SHARDS_MAX + ", but is " + shards + ".");
+        int perMaster =
+                Objects.requireNonNullElse(replicas, mode.isCluster() && !quorum ? 1 : FamilyPlan.DEFAULT_REPLICAS);
+        int sentinelCount = Objects.requireNonNullElse(sentinels, mode.isCluster() ? 0 : FamilyPlan.DEFAULT_SENTINELS);
+        FamilyPlan group = new FamilyPlan(
+                chosenDirectory(mode),
+                port,
+                perMaster,
+                sentinelPort,
+                sentinelCount,
+                noConsole ? 0 : consolePort,
+                downAfterMillis);
+        int servers = Math.max(1, mode.shards()) * (perMaster + 1);
+        require(!quorum || perMaster > 0, "--quorum needs at least one replica.");
+        require(
+                !quorum || (mode.isCluster() ? servers : sentinelCount) >= VOTERS_MIN,
+                "--quorum needs at least three sentinels, or three servers with --shards.");
+        if (!mode.isCluster()) {
+            return group;
+        }
+        require(sentinelCount == 0, "A cluster fails over without sentinels; use either --shards or --sentinels.");
+        int portMax = PORT_MAX - Mode.CLUSTER_PORT_OFFSET - servers + 1;
+        require(
+                port <= portMax,
+                "--port must be at most " + portMax + ", because each server's cluster port is 10000 higher.");
+        return new FamilyPlan(
+                group.directory(), port, servers - 1, sentinelPort, 0, group.consolePort(), downAfterMillis);
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
     }
 
     private List<Kind> usedCaches(FamilyPlan plan) {
@@ -231,14 +282,24 @@ public final class DemoCommand implements Callable<Integer> {
         return Optional.empty();
     }
 
-    private Path chosenDirectory() {
+    private static Optional<String> takenClusterPort(FamilyPlan plan, Mode mode) {
+        return plan.servers().stream()
+                .filter(server -> mode.isCluster() && FamilyPlan.isTaken(server.port() + Mode.CLUSTER_PORT_OFFSET))
+                .findFirst()
+                .map(server -> "Port " + (server.port() + Mode.CLUSTER_PORT_OFFSET) + ", the cluster port of the "
+                        + server
+                        + ", is in use by another program. Stop that program, or choose other ports with --port.");
+    }
+
+    private Path chosenDirectory(Mode mode) {
         if (directory != null) {
             return directory.toAbsolutePath().normalize();
         }
         Path here = Path.of("").toAbsolutePath();
         if (Files.isWritable(here)) {
-            return here.resolve("demo");
+            return here.resolve("demo").resolve(mode.name());
         }
-        return Path.of(System.getProperty("java.io.tmpdir"), "vedette-demo").toAbsolutePath();
+        return Path.of(System.getProperty("java.io.tmpdir"), "vedette-demo", mode.name())
+                .toAbsolutePath();
     }
 }

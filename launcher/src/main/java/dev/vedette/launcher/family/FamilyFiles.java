@@ -25,10 +25,16 @@ final class FamilyFiles {
     private static final int SPARE_CLUSTER_PORTS = 3;
 
     private final FamilyPlan plan;
+    private final Mode mode;
     private final Path planFile;
 
     FamilyFiles(FamilyPlan plan) {
+        this(plan, Mode.PLAIN);
+    }
+
+    FamilyFiles(FamilyPlan plan, Mode mode) {
         this.plan = plan;
+        this.mode = mode;
         this.planFile = plan.directory().resolve("plan");
     }
 
@@ -36,10 +42,17 @@ final class FamilyFiles {
      * Prepares the directory for a start.
      *
      * @param fresh whether to delete the nodes' directories first
+     * @throws IOException also if quorum or cluster mode is involved and the directory is from another plan, because the
+     *     nodes would obey their stored map rather than the new configuration
      */
     void prepare(boolean fresh) throws IOException {
-        boolean keep =
-                !fresh && Files.exists(planFile) && Files.readString(planFile).equals(plan + "\n");
+        String description = plan + "\n" + mode.name();
+        String earlier = !fresh && Files.exists(planFile) ? Files.readString(planFile) : "";
+        boolean keep = earlier.equals(description);
+        if (!keep && !earlier.isEmpty() && !(mode.equals(Mode.PLAIN) && earlier.endsWith("\n"))) {
+            throw new IOException(plan.directory() + " holds a demo with other options. Delete its data with --fresh,"
+                    + " or choose another directory with --dir.");
+        }
         Files.deleteIfExists(planFile);
         for (Node node : plan.nodes()) {
             if (fresh) {
@@ -52,7 +65,7 @@ final class FamilyFiles {
             }
         }
         Files.writeString(plan.clusterConfig(), clusterText());
-        Files.writeString(planFile, plan + "\n");
+        Files.writeString(planFile, description);
     }
 
     private String textFor(Node node) {
@@ -75,7 +88,7 @@ final class FamilyFiles {
         }
         // Several JIT warm-ups at once would keep a small machine busy for a minute.
         String server = common + "save 60 1\nrepl-diskless-sync-delay 0\nreplica-refuse-empty-master yes\nwarm-up no\n";
-        return node.port() == plan.masterPort() ? server : server + "replicaof 127.0.0.1 " + plan.masterPort() + "\n";
+        return server + mode.directives(plan, node);
     }
 
     /** Returns the bundled cluster.xml with a cluster name and ports specific to this deployment. */

@@ -1,8 +1,10 @@
 package dev.vedette.launcher.family;
 
 import dev.vedette.launcher.family.FamilyPlan.Node;
+import dev.vedette.launcher.shards.ClusterCommand;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,7 @@ final class FamilyStart {
 
     private final Family family;
     private final FamilyPlan plan;
+    private final Mode mode;
     private final Readiness readiness;
     private final Listener listener;
     private final long deadlineNanos;
@@ -64,10 +67,11 @@ final class FamilyStart {
      * @param timeout the timeout for the whole start
      * @param stop cancels the start when counted down
      */
-    FamilyStart(Family family, FamilyPlan plan, Listener listener, Duration timeout, CountDownLatch stop) {
+    FamilyStart(Family family, FamilyPlan plan, Mode mode, Listener listener, Duration timeout, CountDownLatch stop) {
         this.family = family;
         this.plan = plan;
-        this.readiness = new Readiness(plan);
+        this.mode = mode;
+        this.readiness = new Readiness(plan, mode);
         this.listener = listener;
         this.deadlineNanos = System.nanoTime() + timeout.toNanos();
         this.stop = stop;
@@ -90,9 +94,22 @@ final class FamilyStart {
             return false;
         }
         start(plan.sentinelNodes());
-        return awaitDiscovery("replication", () -> readiness.master().isPresent())
+        return (!mode.isCluster() || awaitShards())
+                && awaitDiscovery("replication", () -> readiness.masters().size() >= Math.max(1, mode.shards()))
                 && (plan.sentinels() == 0 || awaitDiscovery("sentinels", readiness::sentinelsAgree))
+                && (!mode.quorum() || awaitDiscovery("quorum", readiness::inSync))
                 && (plan.consolePort() == 0 || awaitDiscovery("console", readiness::consoleSeesAll));
+    }
+
+    /** Creates the cluster, unless the servers still have one from an earlier run. */
+    private boolean awaitShards() throws IOException, InterruptedException, TimeoutException {
+        if (readiness.serversAreAlone()) {
+            List<String> arguments =
+                    new ArrayList<>(List.of("--replicas", Integer.toString(mode.replicasPerMaster(plan))));
+            plan.servers().forEach(server -> arguments.add("127.0.0.1:" + server.port()));
+            ClusterCommand.create(arguments);
+        }
+        return awaitDiscovery("shards", readiness::clusterIsUp);
     }
 
     private boolean respond(List<Node> nodes) {

@@ -13,35 +13,50 @@ final class Guide {
 
     private final Family family;
     private final FamilyPlan plan;
+    private final Mode mode;
     private final PrintStream out;
+    private final String client = ClientProgram.command();
 
-    Guide(Family family, FamilyPlan plan, PrintStream out) {
+    Guide(Family family, FamilyPlan plan, Mode mode, PrintStream out) {
         this.family = family;
         this.plan = plan;
+        this.mode = mode;
         this.out = out;
     }
 
     void show(double readyAfterSeconds) {
         List<Node> servers = plan.servers();
-        Readiness readiness = new Readiness(plan);
+        Readiness readiness = new Readiness(plan, mode);
         Node master = readiness.master().or(readiness::masterOfSentinels).orElse(servers.getFirst());
+        List<Node> masters = mode.isCluster() ? readiness.masters() : List.of(master);
         Optional<Node> replica = servers.stream()
-                .filter(server -> !server.equals(master) && family.end(server).isEmpty())
+                .filter(server ->
+                        !masters.contains(server) && family.end(server).isEmpty())
                 .findFirst();
         out.printf("%nReady after %.1f s.%n%n", readyAfterSeconds);
         for (Node node : plan.nodes()) {
-            String role = node.equals(master) ? "master" : servers.contains(node) ? "replica" : "";
+            String role = masters.contains(node) ? "master" : servers.contains(node) ? "replica" : "";
             out.printf(
                     "  %-15s %-8s %s%n",
                     node, family.end(node).isPresent() ? "exited" : role, family.whereabouts(node));
         }
         out.println();
         out.println("Things to try, in another terminal:");
-        line("redis-cli -p " + master.port() + " set greeting hello");
-        replica.ifPresent(node -> line("redis-cli -p " + node.port() + " get greeting"));
-        line("redis-cli -p " + master.port() + " info replication");
-        if (plan.sentinels() > 0 && replica.isPresent()) {
-            failover(master);
+        String cli = client + (mode.isCluster() ? " -c -p " : " -p ");
+        line(cli + master.port() + " set greeting hello");
+        replica.ifPresent(node -> line(cli + node.port() + " get greeting"));
+        line(client + " -p " + master.port() + " info replication");
+        if (mode.quorum() && !mode.isCluster()) {
+            line(client + " -p " + plan.sentinelPort() + " sentinel quorum status " + FamilyPlan.MASTER_NAME);
+        }
+        if (mode.isCluster()) {
+            line(client + " -p " + master.port() + " cluster info");
+            replica.ifPresent(node -> failover(master, client + " -p " + node.port() + " cluster nodes"));
+        } else if (plan.sentinels() > 0 && replica.isPresent()) {
+            failover(
+                    master,
+                    client + " -p " + plan.sentinelPort() + " sentinel get-master-addr-by-name "
+                            + FamilyPlan.MASTER_NAME);
         }
         if (plan.consolePort() > 0) {
             out.println();
@@ -51,16 +66,14 @@ final class Guide {
         out.println("Ctrl-C stops everything.");
     }
 
-    private void failover(Node master) {
-        String who =
-                "redis-cli -p " + plan.sentinelPort() + " sentinel get-master-addr-by-name " + FamilyPlan.MASTER_NAME;
-        line(who);
+    private void failover(Node master, String query) {
+        line(query);
         out.println();
         out.printf(
                 "Kill the master, and a replica takes over in about %.0f s:%n",
                 (plan.downAfterMillis() + FAILOVER_MILLIS) / 1000.0);
         line(family.killCommand(master));
-        line(who);
+        line(query);
         out.println();
         out.println("Restart it, and it automatically rejoins as a replica:");
         line(family.startCommand(master));

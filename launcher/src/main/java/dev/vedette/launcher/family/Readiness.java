@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,9 +25,11 @@ final class Readiness {
     private static final int READ_MILLIS = 2000;
 
     private final FamilyPlan plan;
+    private final Mode mode;
 
-    Readiness(FamilyPlan plan) {
+    Readiness(FamilyPlan plan, Mode mode) {
         this.plan = plan;
+        this.mode = mode;
     }
 
     /** Returns true if the node serves requests. A console that does has also joined the Hazelcast cluster. */
@@ -38,13 +41,47 @@ final class Readiness {
 
     /** Returns the master that has all replicas online, if there is one. */
     Optional<Node> master() {
+        return masters().stream().findFirst();
+    }
+
+    /** Returns the masters that have all their replicas online. */
+    List<Node> masters() {
         return plan.servers().stream()
-                .filter(node -> ask(node, "INFO replication")
-                        .map(Reply::text)
-                        .map(InfoFields::parse)
-                        .filter(info -> info.text("role").equals("master") && onlineReplicas(info) == plan.replicas())
+                .filter(node -> info(node, "replication")
+                        .filter(info -> info.text("role").equals("master")
+                                && onlineReplicas(info) == mode.replicasPerMaster(plan))
                         .isPresent())
-                .findFirst();
+                .toList();
+    }
+
+    /** Returns true if every shard has a master that commits writes, with all its replicas in the in-sync set. */
+    boolean inSync() {
+        return plan.servers().stream()
+                        .flatMap(node -> info(node, "replication").stream())
+                        .filter(info -> info.text("quorum_status").equals("ok")
+                                && info.number("quorum_in_sync_count", 0) == mode.replicasPerMaster(plan) + 1)
+                        .count()
+                == Math.max(1, mode.shards());
+    }
+
+    /** Returns true if no cluster-mode server has met another. */
+    boolean serversAreAlone() {
+        return allServersReport("cluster_known_nodes", "1");
+    }
+
+    boolean clusterIsUp() {
+        return allServersReport("cluster_state", "ok");
+    }
+
+    private boolean allServersReport(String field, String value) {
+        return plan.servers().stream()
+                .allMatch(server -> info(server, "cluster")
+                        .filter(info -> info.text(field).equals(value))
+                        .isPresent());
+    }
+
+    private static Optional<InfoFields> info(Node node, String section) {
+        return ask(node, "INFO " + section).map(Reply::text).map(InfoFields::parse);
     }
 
     /** Returns the master according to the first sentinel that replies. */

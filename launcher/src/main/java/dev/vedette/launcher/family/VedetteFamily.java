@@ -98,7 +98,7 @@ public final class VedetteFamily implements Family {
         new FamilyFiles(plan).prepare(false);
         VedetteFamily family = new VedetteFamily(plan);
         try {
-            new FamilyStart(family, plan, FamilyStart.SILENT, START_TIMEOUT, new CountDownLatch(1)).run();
+            new FamilyStart(family, plan, Mode.PLAIN, FamilyStart.SILENT, START_TIMEOUT, new CountDownLatch(1)).run();
             return family;
         } catch (IOException | InterruptedException | TimeoutException | RuntimeException e) {
             family.close();
@@ -118,7 +118,7 @@ public final class VedetteFamily implements Family {
      * @throws NoSuchElementException if no master is reported
      */
     public Node master() {
-        Readiness readiness = new Readiness(plan);
+        Readiness readiness = new Readiness(plan, Mode.PLAIN);
         return plan.sentinels() == 0
                 ? readiness.master().orElseThrow()
                 : readiness.masterOfSentinels().orElseThrow();
@@ -245,7 +245,7 @@ public final class VedetteFamily implements Family {
 
     @Override
     public String killCommand(Node node) {
-        return "redis-cli -p " + node.port() + " shutdown nosave";
+        return ClientProgram.command() + " -p " + node.port() + " shutdown nosave";
     }
 
     @Override

@@ -69,6 +69,20 @@ class FamilyFilesTest {
     }
 
     @Test
+    void aDirectoryWithAStoredMapServesOnlyTheSamePlan() throws Exception {
+        Mode quorum = new Mode(true, 0);
+        new FamilyFiles(plan(), quorum).prepare(false);
+        new FamilyFiles(plan(), quorum).prepare(false);
+        Path config = plan().servers().getFirst().config();
+        assertTrue(Files.readString(config).contains("write-quorum majority"));
+
+        assertThrows(IOException.class, () -> new FamilyFiles(plan()).prepare(false));
+        assertThrows(IOException.class, () -> new FamilyFiles(plan(), new Mode(true, 1)).prepare(false));
+        new FamilyFiles(plan()).prepare(true);
+        assertFalse(Files.readString(config).contains("write-quorum"));
+    }
+
+    @Test
     void familiesDoNotJoinOneAnother() throws Exception {
         Path one = Files.createDirectory(directory.resolve("one"));
         Path two = Files.createDirectory(directory.resolve("two"));
