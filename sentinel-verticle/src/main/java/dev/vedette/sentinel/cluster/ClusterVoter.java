@@ -237,7 +237,11 @@ public final class ClusterVoter {
         }
         parts.addresses().search(map, discovered());
         // The last node of a cluster has the only map, so it needs no operator to replace its voters.
-        if (map.nodes().keySet().equals(Set.of(node.report().nodeId())) && relay.sinceContactMs() > 2 * UNPOLLED_MS) {
+        boolean last = map.nodes().keySet().equals(Set.of(node.report().nodeId()));
+        // A group of one needs no majority. It is only starting, as after the first MEET.
+        boolean starting =
+                parts.member().status().voters().equals(List.of(parts.member().self()));
+        if (last && !starting && relay.sinceContactMs() > 2 * UNPOLLED_MS) {
             var _ = parts.recovery().recoverVoters(true);
         }
     }

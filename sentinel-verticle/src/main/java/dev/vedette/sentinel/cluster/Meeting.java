@@ -53,6 +53,8 @@ final class Meeting {
             }
             if (result.failed()) {
                 waitingFor = String.valueOf(result.cause().getMessage());
+                // A node that accepts the connection is slow, not absent. Giving up would leave redis-cli waiting.
+                reached |= waitingFor.startsWith("no reply");
                 if (Peers.isRefusal(result.cause()) || result.cause() instanceof IllegalStateException) {
                     fail();
                     return;

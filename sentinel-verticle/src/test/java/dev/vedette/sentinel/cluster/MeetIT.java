@@ -62,6 +62,7 @@ class MeetIT {
                 })
                 .toList()));
         awaitOneCluster(nodes, nodes.size(), nodes.size() - 1);
+        assertEquals(0, nodes.getFirst().map.generation());
     }
 
     @Test
