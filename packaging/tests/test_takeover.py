@@ -129,8 +129,9 @@ class TakeoverTest(unittest.TestCase):
     def test_an_instance_with_includes_and_without_persistence(self):
         self.prepare(r"""
             install -d -o redis -g redis /var/lib/redis-cache
-            printf '%s\n' 'DIR "/var/lib/redis-cache/"' 'save ""' 'logfile /var/log/redis/cache.log' > /etc/cache.inc
-            printf '%s\r\n' 'port 6380' 'requirepass "/etc/redis/a\"b"' 'include /etc/cache.inc' > /etc/redis/redis-cache.conf
+            printf '%s\n' 'DIR "/var/lib/redis-cache/"' 'save ""' > /etc/cache.inc
+            printf '%s\r\n' 'port 6380' 'requirepass "/etc/redis/a\"b"' 'include /etc/cache.inc' 'logfile /var/log/redis/c.log' \
+              > /etc/redis/redis-cache.conf
             mkdir /etc/systemd/system/redis-server@cache.service.d
             printf '[Service]\nReadWritePaths=/var/lib/redis-cache\n' > /etc/systemd/system/redis-server@cache.service.d/o.conf
             systemctl daemon-reload; systemctl start redis-server@cache""")

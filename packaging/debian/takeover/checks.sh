@@ -57,6 +57,10 @@ check_instance() {
   [ -z "$(socket_path)" ] || echo "  $ours creates the socket $(socket_path) with the group $group"
   [ "$(setting cluster-enabled)" != yes ] || problem "$theirs is a Redis Cluster node. Migrate a cluster as the manual describes."
   [ -z "$(values loadmodule)" ] || problem "$theirs loads a module, which Vedette cannot do: $(setting loadmodule)"
+  # The log file is opened after each included file, before a later line could replace it.
+  list_includes | grep -v '^/etc/redis/' | while IFS= read -r outside; do
+    ! directives "$outside" | grep -q '^logfile "\?/' || problem "$outside sets logfile and is not copied. Move that line to /etc/redis/$file."
+  done
   case $(vedette_directory) in
     /var/lib/vedette*) ;;
     *) note "$ours keeps its data in $(vedette_directory). Update backups that read $(redis_directory)." ;;

@@ -89,6 +89,7 @@ public final class ServerConfig {
     }
 
     /** Like {@link #parse} for a server, but protected mode is off unless the configuration enables it. */
+    @ApiStatus.Internal
     public static ServerConfig parseUnprotected(@Nullable Path file, String more, Path workingDirectory)
             throws FatalConfigException {
         ServerConfig config = new ServerConfig(workingDirectory);
