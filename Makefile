@@ -4,7 +4,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
 .PHONY: bench-migration test-resharding
-.PHONY: bench-cluster-failover test-control-plane bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
+.PHONY: test-cluster bench-cluster-failover test-control-plane bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
 	bench-throughput bench-cores bench-memory \
@@ -86,6 +86,9 @@ test-checker: ## Unit-test the history checker.
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
 	bench/check_history.py $(ARGS)
+
+test-cluster: ## Test cluster mode with redis-cli --cluster, beside Redis's replies, and with four client libraries.
+	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT ARGS=-Dvedette.cluster=yes
 
 test-control-plane: ## Check the Raft log's size over 100,000 changes, and the control traffic of 1,000 simulated nodes; 3 min.
 	@$(MAKE) test-one T=ConsensusMemberIT ARGS=-Dvedette.raft.changes=100000

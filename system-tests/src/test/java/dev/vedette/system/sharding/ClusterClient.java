@@ -1,0 +1,100 @@
+package dev.vedette.system.sharding;
+
+import dev.vedette.testkit.NpmProject;
+import dev.vedette.testkit.Program;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.cluster.ClusterClientOptions;
+import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
+import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
+import io.vertx.core.Vertx;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.RedisClientType;
+import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.Request;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
+
+/**
+ * One library's cluster client. Each is given a single seed node and finds the others itself.
+ *
+ * @param get returns the value, or "null" for a missing key
+ */
+record ClusterClient(String name, Setter set, Getter get, Runnable close) {
+
+    private static final int TIMEOUT_MILLIS = 5000;
+
+    interface Setter {
+        void call(String key, String value) throws Exception;
+    }
+
+    interface Getter {
+        String call(String key) throws Exception;
+    }
+
+    static ClusterClient jedis(int port) {
+        RedisClusterClient client = RedisClusterClient.create(new HostAndPort("127.0.0.1", port));
+        return new ClusterClient("Jedis", client::set, key -> String.valueOf(client.get(key)), client::close);
+    }
+
+    static ClusterClient lettuce(int port) {
+        var client = io.lettuce.core.cluster.RedisClusterClient.create(RedisURI.builder()
+                .withHost("127.0.0.1")
+                .withPort(port)
+                .withTimeout(Duration.ofMillis(TIMEOUT_MILLIS))
+                .build());
+        client.setOptions(ClusterClientOptions.builder()
+                .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
+                        .enablePeriodicRefresh(Duration.ofSeconds(1))
+                        .build())
+                // Lettuce would refuse a redirection to a node that has joined since its last refresh.
+                .validateClusterNodeMembership(false)
+                .build());
+        RedisAdvancedClusterCommands<String, String> commands = client.connect().sync();
+        return new ClusterClient("Lettuce", commands::set, key -> String.valueOf(commands.get(key)), client::shutdown);
+    }
+
+    static ClusterClient vertx(int port) {
+        Vertx vertx = Vertx.vertx();
+        Redis client = Redis.createClient(
+                vertx,
+                new RedisOptions().setType(RedisClientType.CLUSTER).addConnectionString("redis://127.0.0.1:" + port));
+        return new ClusterClient(
+                "Vert.x",
+                (key, value) -> client.send(Request.cmd(Command.SET).arg(key).arg(value))
+                        .await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS),
+                key -> String.valueOf(
+                        client.send(Request.cmd(Command.GET).arg(key)).await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)),
+                () -> vertx.close().await());
+    }
+
+    /** Runs src/test/ioredis/cluster.js. */
+    static ClusterClient ioredis(int port) throws Exception {
+        Path script = NpmProject.install("ioredis", "cluster.js");
+        Process process =
+                Program.of("node", script, port, TIMEOUT_MILLIS).startPiped(script.resolveSibling("stderr-cluster"));
+        Writer commands = process.outputWriter(StandardCharsets.UTF_8);
+        BufferedReader replies = process.inputReader(StandardCharsets.UTF_8);
+        Getter command = line -> {
+            commands.write(line + "\n");
+            commands.flush();
+            String reply = replies.readLine();
+            if (reply == null || !reply.startsWith("ok ")) {
+                throw new IOException("ioredis: " + reply);
+            }
+            return reply.substring("ok ".length());
+        };
+        return new ClusterClient(
+                "ioredis",
+                (key, value) -> command.call("SET " + key + " " + value),
+                key -> command.call("GET " + key),
+                () -> process.destroyForcibly().onExit().join());
+    }
+}
