@@ -1,0 +1,197 @@
+package dev.vedette.system.sharding;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The control plane of cluster mode, with real servers. */
+@EnabledIfSystemProperty(named = "vedette.cluster.failover", matches = "yes", disabledReason = "needs an idle machine")
+class ClusterFailoverIT {
+
+    /** A key in slot 0. */
+    private static final String KEY = "{06S}";
+
+    @Test
+    void aKilledMasterIsReplacedAndTheClusterSurvivesAPlannedFailoverAndARestart(@TempDir Path home)
+            throws IOException {
+        try (ShardedCluster cluster =
+                new ShardedCluster(home, Maker.VEDETTE, "cluster-node-timeout 5000", "appendonly yes")) {
+            List<Node> nodes = cluster.create(3, 1);
+            Node master = nodes.getFirst();
+            Node replica = replicaOf(master, nodes);
+            awaitVoters(master, 5);
+            try (TestClient client = master.connect()) {
+                client.call("SET", KEY, "a");
+                assertEquals("1", client.text("WAIT", "1", "60000"));
+            }
+
+            master.signal("KILL");
+            Eventually.equal("a write on the replica", "2", () -> reply(replica, "APPEND", KEY, "b"));
+            awaitRedirect(nodes.get(1), replica);
+
+            master.start();
+            master.awaitServing();
+            master.awaitInfo("replication", "role", "slave");
+            master.awaitSynced(replica);
+            Eventually.holds("the planned failover", () -> {
+                if (!master.info("replication", "role").equals("master")) {
+                    reply(master, "CLUSTER", "FAILOVER");
+                }
+                assertEquals("ab", reply(master, "GET", KEY));
+            });
+            awaitRedirect(replica, master);
+
+            for (Node node : nodes) {
+                node.signal("KILL");
+            }
+            for (Node node : nodes) {
+                node.start();
+            }
+            ShardedCluster.awaitAgreement(nodes);
+            Eventually.equal(
+                    "the value after the restart",
+                    "ab",
+                    () -> Program.of("redis-cli", "-c", "-p", nodes.get(1).port(), "GET", KEY)
+                            .output()
+                            .strip());
+            for (Node node : nodes) {
+                assertEquals("", node.standardError());
+                assertTrue(!node.log().contains("org.apache.ratis"), node.log());
+            }
+        }
+    }
+
+    @Test
+    void withAWriteQuorumAConfirmedWriteSurvivesAndAShardWithoutACopyWaitsForRecovery(@TempDir Path home)
+            throws IOException {
+        try (ShardedCluster cluster = new ShardedCluster(
+                home, Maker.VEDETTE, "cluster-node-timeout 5000", "write-quorum majority", "save \"\"")) {
+            List<Node> nodes = cluster.start(3);
+            Node master = nodes.getFirst();
+            assertEquals("OK", reply(master, "CLUSTER", "ADDSLOTSRANGE", "0", "16383"));
+            for (Node other : nodes.subList(1, 3)) {
+                assertEquals("OK", meet(other, master));
+                assertEquals("OK", reply(other, "CLUSTER", "REPLICATE", ShardedCluster.id(master)));
+            }
+            awaitVoters(master, 3);
+            master.awaitInfo("replication", "quorum_in_sync_count", "3");
+            assertEquals("OK", reply(master, "SET", KEY, "confirmed"));
+            String needless = reply(master, "CLUSTER", "RECOVER-SHARD");
+            assertTrue(needless.contains("no recovery is needed"), needless);
+
+            master.signal("KILL");
+            Eventually.match(
+                    "the confirmed write on a new master",
+                    () -> nodes.subList(1, 3).stream()
+                            .map(node -> reply(node, "GET", KEY))
+                            .toList(),
+                    replies -> replies.contains("confirmed"));
+
+            nodes.get(1).signal("KILL");
+            nodes.get(2).signal("KILL");
+            for (Node node : nodes) {
+                node.start();
+            }
+            Eventually.match(
+                    "the shard is marked as failed",
+                    () -> reply(master, "CLUSTER", "INFO"),
+                    info -> info.contains("cluster_slots_fail:16384"));
+            Eventually.match(
+                    "the recovery",
+                    () -> reply(master, "CLUSTER", "RECOVER-SHARD"),
+                    reply -> reply.startsWith("Promoted"));
+            ShardedCluster.awaitAgreement(nodes);
+        }
+    }
+
+    @Test
+    void theClusterPortRequiresThePasswordAndSpeaksTls(@TempDir Path home) throws Exception {
+        List<String> config = new ArrayList<>(Certificates.in(Files.createDirectories(home.resolve("tls")))
+                .issue("node")
+                .directives("node"));
+        config.addAll(List.of("tls-cluster yes", "requirepass secret"));
+        try (ShardedCluster cluster = new ShardedCluster(home, Maker.VEDETTE, config.toArray(String[]::new))) {
+            List<Node> nodes = cluster.start(2);
+            try (TestClient first = nodes.getFirst().connect();
+                    TestClient second = nodes.getLast().connect()) {
+                first.call("AUTH", "secret");
+                second.call("AUTH", "secret");
+                String port = Files.readAllLines(nodes.getLast().file("node.conf")).stream()
+                        .filter(line -> line.startsWith("cluster-port "))
+                        .findAny()
+                        .orElseThrow()
+                        .replaceAll("\\D", "");
+                String[] meet = {
+                    "CLUSTER",
+                    "MEET",
+                    "127.0.0.1",
+                    String.valueOf(nodes.getLast().port()),
+                    port
+                };
+
+                first.call("CONFIG", "SET", "masterauth", "wrong");
+                String refused = String.valueOf(first.call(meet).text());
+                assertTrue(refused.contains("WRONGPASS"), refused);
+                first.call("CONFIG", "SET", "masterauth", "secret");
+                assertEquals("OK", first.text(meet));
+                assertEquals(2, second.text("CLUSTER", "NODES").lines().count());
+
+                try (TestClient plain = new TestClient(Integer.parseInt(port))) {
+                    plain.send("AUTH", "secret");
+                    assertTrue(!plain.readToEnd().contains("OK"));
+                }
+            }
+        }
+    }
+
+    /** Returns the text of the reply, also of an error. */
+    private static String reply(Node node, String... command) {
+        try (TestClient client = node.connect()) {
+            return String.valueOf(client.call(command).text());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String meet(Node node, Node other) {
+        String clusterPort =
+                TestClient.list(other.port(), "CONFIG", "GET", "cluster-port").getLast();
+        return reply(node, "CLUSTER", "MEET", "127.0.0.1", String.valueOf(other.port()), clusterPort);
+    }
+
+    private static Node replicaOf(Node master, List<Node> nodes) {
+        return nodes.stream()
+                .filter(node -> String.valueOf(master.port())
+                        .equals(TestClient.info(node.port(), "replication").get("master_port")))
+                .findAny()
+                .orElseThrow();
+    }
+
+    private static void awaitVoters(Node node, int count) {
+        Eventually.match(
+                count + " voters",
+                () -> reply(node, "CLUSTER", "VOTERS"),
+                status -> status.contains("status:ok")
+                        && status.lines()
+                                .anyMatch(line -> line.startsWith("voters:") && line.split(" ", -1).length == count));
+    }
+
+    private static void awaitRedirect(Node from, Node to) {
+        Eventually.equal("the redirection", "MOVED 0 " + ShardedCluster.address(to), () -> reply(from, "GET", KEY));
+    }
+}
