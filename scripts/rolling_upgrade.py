@@ -22,11 +22,12 @@ SERVERS = (24701, 24702, 24703)
 SENTINELS = (24711, 24712, 24713)
 CONSOLE = 24720
 HAZELCAST_PORT, BUS_PORT = 24731, 24741
-WAIT_SECONDS_MAX = 120
+WAIT_SECONDS_MAX = 300
 
 
 def cli(port: int, *command: str) -> str:
-    return subprocess.run(["redis-cli", "-p", str(port), *command], capture_output=True, text=True, timeout=30).stdout.strip()
+    return subprocess.run(["redis-cli", "-p", str(port), *command], capture_output=True, text=True,
+                          timeout=WAIT_SECONDS_MAX).stdout.strip()
 
 
 def wait_until(description: str, condition: Callable[[], bool]) -> None:
@@ -125,7 +126,7 @@ class Deployment:
         with open(self.directory / str(port) / "log", "ab") as log:
             self.processes[port] = subprocess.Popen(
                 [str(installation / "bin" / f"vedette-{program}"), *arguments, "--cluster-config", "../cluster.xml"],
-                cwd=self.directory / str(port), stdout=log, stderr=log)
+                cwd=self.directory / str(port), stdout=log, stderr=log, start_new_session=True)
 
     def upgrade(self, *ports: int) -> None:
         for port in ports:

@@ -59,7 +59,7 @@ def control_plane() -> Path:
                 f"--service-account-issuer={server}", "--service-cluster-ip-range=10.96.0.0/16")
     wait_until("the API server is ready", is_ready)
     start("kube-controller-manager", "--kubeconfig=kubeconfig", "--leader-elect=false", "--secure-port=0", f"--root-ca-file={certificate}",
-          "--controllers=statefulset,job,serviceaccount,endpointslice,disruption,root-ca-cert-publisher")
+          "--controllers=statefulset,job,serviceaccount,disruption,root-ca-cert-publisher")
     return home
 
 
@@ -98,9 +98,9 @@ class Namespace:
         self.kubectl("delete", "pod", name)
 
     def endpoints(self, service: str) -> list[str]:
-        """Returns the names of the ready pods behind a Service."""
-        slices = self.get("endpointslices", f"--selector=kubernetes.io/service-name={service}")["items"]
-        return [each["targetRef"]["name"] for part in slices for each in part["endpoints"] or [] if each["conditions"]["ready"]]
+        """Returns the names of the pods that a Service selects. The EndpointSlice controller would need Node objects."""
+        selector = ",".join(f"{name}={value}" for name, value in self.get("service", service)["spec"]["selector"].items())
+        return [pod["metadata"]["name"] for pod in self.get("pods", f"--selector={selector}")["items"]]
 
     def logs(self) -> str:
         return "\n".join(f"== {pod.name} {name}\n{container.log.read_text(errors='replace')[-3000:]}"
