@@ -12,6 +12,11 @@
   <name>Vedette: topology</name>
   <description>The map of nodes, shards and slots, and the rules of quorum mode.</description>
 
+  <properties>
+    <!-- The simulations run long enough to gain from the optimizing compiler. -->
+    <unit.test.jit/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
