@@ -56,10 +56,11 @@ export const Browse = memo(({id, reader, master, name, ...place}) => {
   }
 
   async function purge() {
+    const opened = location.hash;
     if (!await bulkDelete({node: master, db, prefix, match, type})) return;
     setPurged(true);
     scan.restart();
-    location.hash = keysHref(id, place);
+    if (location.hash === opened) location.hash = keysHref(id, place);
   }
 
   /** Every key that passes the filters, including those under longer prefixes. */
