@@ -22,6 +22,7 @@ class FailureRulesTest {
     private ClusterMap map =
             Maps.apply(Maps.of("m", "p", "q"), new MapChange.Replicate("p", "m"), new MapChange.Replicate("q", "m"));
     private final Map<String, NodeReport> reports = new HashMap<>();
+    private long shardAgeMs;
 
     private void report(String id, long offset) {
         report(Maps.leader(id), offset, 100, false);
@@ -33,7 +34,8 @@ class FailureRulesTest {
 
     /** Applies the due changes, and describes them. */
     private List<String> decide(Map<String, Health> agreed) {
-        List<MapChange> changes = new FailureRules(map, reports, agreed, shard -> 0, new Timing(1000)).changes();
+        List<MapChange> changes =
+                new FailureRules(map, reports, agreed, shard -> shardAgeMs, new Timing(1000)).changes();
         map = Maps.apply(map, changes.toArray(MapChange[]::new));
         return changes.stream()
                 .map(change -> change instanceof MapChange.SetFailed(String id, boolean failed)
@@ -107,8 +109,12 @@ class FailureRulesTest {
         enforce("m", "p", "q");
         reports.put("m", Maps.report(map, Maps.leader("m"), 10, 100, false, 1001));
         report("p", 10);
+        shardAgeMs = 1001;
         assertEquals(List.of(), decide(Map.of()));
         report("q", 9);
+        shardAgeMs = 1000;
+        assertEquals(List.of(), decide(Map.of()), "the last change of the shard may have unblocked the master");
+        shardAgeMs = 1001;
         assertEquals(List.of("promote p"), decide(Map.of()));
     }
 

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Files of users and configurations name commands of Redis 7.0 to 8, whether this server has them or not. */
@@ -47,7 +48,7 @@ class CommandNamesTest {
 
     @Test
     void everyCommandCanBeRenamedAway() throws IOException {
-        String[] lines = names().stream()
+        String[] lines = Stream.concat(names().stream(), Stream.of("control"))
                 .filter(name -> !name.contains("|"))
                 .map(name -> "rename-command " + name.toUpperCase(Locale.ROOT) + " \"\"")
                 .toArray(String[]::new);
