@@ -145,7 +145,7 @@ def measure(name: str, options: argparse.Namespace) -> dict[str, float]:
             figures[f"SIG{how}: writes resume, median ms"] = servers.median(resumed)
             figures[f"SIG{how}: writes resume, worst ms"] = max(resumed)
             figures[f"SIG{how}: all nodes have the new map, median ms"] = servers.median(spread)
-        return figures
+    return figures
 
 
 def main() -> None:
