@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /** The property that "healthy" implies that a write succeeds and, where there are sentinels, that a failover is possible. */
 final class HealthProperty {
@@ -41,7 +42,10 @@ final class HealthProperty {
         try (GeneratedDeployment deployment = new GeneratedDeployment(random, directory, sentinelCount)) {
             deployment.start(servers, sentinels);
             ConsoleOptions options = sentinelCount == 0
-                    ? new ConsoleOptions().withNodes(List.of("127.0.0.1:" + deployment.master))
+                    ? new ConsoleOptions()
+                            .withNodes(Stream.concat(Stream.of(deployment.master), deployment.replicas.stream())
+                                    .map(port -> "127.0.0.1:" + port)
+                                    .toList())
                     : new ConsoleOptions().withSentinels(List.of("127.0.0.1:" + deployment.sentinels.getFirst()));
             try (ConsoleClient console = ConsoleClient.start(options)) {
                 HealthProperty property = new HealthProperty(deployment, console);

@@ -35,7 +35,7 @@ final class ConfiguredKey extends X509ExtendedKeyManager {
         this.source = source;
     }
 
-    /** Returns a factory for this manager. Vert.x's own wrapper needs SLF4J, which the distribution does not have. */
+    /** Returns a factory for this manager. Vert.x's own wrapper would load SLF4J, which only Raft needs. */
     KeyManagerFactory factory() {
         return new SimpleKeyManagerFactory() {
             @Override
