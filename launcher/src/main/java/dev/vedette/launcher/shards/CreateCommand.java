@@ -2,6 +2,9 @@ package dev.vedette.launcher.shards;
 
 import dev.vedette.launcher.backup.AccessOptions;
 import dev.vedette.launcher.backup.ToolException;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapJson;
+import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.List;
@@ -72,9 +75,16 @@ final class CreateCommand extends ClusterTool {
         for (Placement.Group shard : shards) {
             formation.awaitReady(shard.master(), shard.replicas());
         }
+        nodes.await(
+                () -> hasAllVoters(nodes, shards.getFirst().master()) ? null : "the cluster is still adding voters");
         out.println("Created a cluster of " + Table.count(shards.size(), "shard") + " on "
                 + Table.count(addresses.size(), "node") + ".");
         return 0;
+    }
+
+    private static boolean hasAllVoters(Nodes nodes, Address asked) throws ToolException {
+        return nodes.send(asked, "CONTROL", "MAP") instanceof Reply.Bulk map
+                && MapJson.read(String.valueOf(map.text()), ClusterMap.class).hasAllVoters();
     }
 
     private static void print(List<Placement.Group> shards, int nodeCount, PrintWriter out) {

@@ -127,6 +127,16 @@ public record ClusterMap(
         return version / VERSIONS_PER_GENERATION;
     }
 
+    /** Returns the number of voters that a cluster of this size should have. */
+    public int wantedVoters() {
+        return nodes.size() >= 5 ? 5 : nodes.size() >= 3 ? 3 : 1;
+    }
+
+    /** Returns false while a new cluster is still adding voters. Losing one node can then cost it its majority. */
+    public boolean hasAllVoters() {
+        return nodes.size() < 3 || voters.size() >= wantedVoters();
+    }
+
     /** Returns true for the last map of a replication group that has left quorum mode. */
     public boolean released() {
         return !sharded && !writeQuorum.enabled();

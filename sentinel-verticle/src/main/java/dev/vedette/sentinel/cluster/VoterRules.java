@@ -58,8 +58,7 @@ final class VoterRules {
     }
 
     private @Nullable Change next() {
-        int nodes = map.nodes().size();
-        int wanted = nodes >= 5 ? 5 : nodes >= 3 ? 3 : 1;
+        int wanted = map.wantedVoters();
         List<Voter> voters = status.voters();
         Voter worst = voters.stream()
                 .max(Comparator.comparing(this::isLost)

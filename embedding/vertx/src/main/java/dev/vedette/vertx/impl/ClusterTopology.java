@@ -3,6 +3,8 @@ package dev.vedette.vertx.impl;
 import static dev.vedette.vertx.impl.Topology.require;
 
 import dev.vedette.store.keyspace.HashSlot;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapJson;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +93,7 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
                 require(!member.failed, server, "is still marked as failed");
                 require(mastersIn(members(server)).equals(masters), server, "has an outdated map");
                 require("ok".equals(info(server).get("cluster_state")), server, "reports that the cluster is down");
+                require(map(server).hasAllVoters(), server, "knows too few voters for a failover");
             }
         }
     }
@@ -133,6 +136,13 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
                             new Member(server, columns[0], columns[2].contains("fail"), columns[3], slots)));
         }
         return members;
+    }
+
+    private static ClusterMap map(Node server) throws IOException {
+        return MapJson.read(
+                String.valueOf(Queries.server(server, List.of(List.of("CONTROL", "MAP")))
+                        .text()),
+                ClusterMap.class);
     }
 
     private static Map<String, String> info(Node server) throws IOException {
