@@ -21,6 +21,7 @@ import org.openqa.selenium.InvalidElementStateException;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -122,6 +123,12 @@ public final class Browser implements AutoCloseable {
                             | StaleElementReferenceException
                             | InvalidElementStateException notRendered) {
                         throw new AssertionError(notRendered);
+                    } catch (WebDriverException failure) {
+                        // Logging in or out reloads the page, which aborts a query that is in progress.
+                        if (String.valueOf(failure.getRawMessage()).contains("aborted by navigation")) {
+                            throw new AssertionError(failure);
+                        }
+                        throw failure;
                     }
                 },
                 wanted);

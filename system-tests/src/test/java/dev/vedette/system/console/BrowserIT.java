@@ -192,7 +192,7 @@ class BrowserIT {
                 "the new master is shown",
                 () -> assertTrue(browser.text(".card.master")
                         .contains(":" + family.master().port())));
-        browser.noComplaints();
+        browser.noComplaints("api/shell/status"); // The shell's connection to the old master is gone.
     }
 
     @Test

@@ -89,6 +89,13 @@ class FiguresRedisIT {
             "java_version",
             "warm_up",
             "mem_replication_retained",
+            "jvm_gc_pause_seconds",
+            "jvm_gc_pauses",
+            "jvm_heap_committed",
+            "jvm_heap_max",
+            "jvm_heap_used",
+            "maxmemory_effective",
+            "process_memory_limit",
             "slowlog_length",
             "slowlog_last_id",
             "slowlog_last_usec");
