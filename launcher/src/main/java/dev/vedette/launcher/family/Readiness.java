@@ -3,6 +3,8 @@ package dev.vedette.launcher.family;
 import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.launcher.node.LoopbackClient;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapJson;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -69,8 +71,13 @@ final class Readiness {
         return allServersReport("cluster_known_nodes", "1");
     }
 
+    /** Returns true if every slot is served, and there are enough voters to survive the loss of any server. */
     boolean clusterIsUp() {
-        return allServersReport("cluster_state", "ok");
+        return allServersReport("cluster_state", "ok")
+                && ask(plan.servers().getFirst(), "CONTROL MAP")
+                        .map(Reply::text)
+                        .filter(json -> MapJson.read(json, ClusterMap.class).hasAllVoters())
+                        .isPresent();
     }
 
     private boolean allServersReport(String field, String value) {
