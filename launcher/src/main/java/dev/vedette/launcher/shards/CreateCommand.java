@@ -82,9 +82,10 @@ final class CreateCommand extends ClusterTool {
         return 0;
     }
 
+    /** Redis and Valkey have no map and no voters, so there is nothing to wait for. */
     private static boolean hasAllVoters(Nodes nodes, Address asked) throws ToolException {
-        return nodes.send(asked, "CONTROL", "MAP") instanceof Reply.Bulk map
-                && MapJson.read(String.valueOf(map.text()), ClusterMap.class).hasAllVoters();
+        return !(nodes.send(asked, "CONTROL", "MAP") instanceof Reply.Bulk map)
+                || MapJson.read(String.valueOf(map.text()), ClusterMap.class).hasAllVoters();
     }
 
     private static void print(List<Placement.Group> shards, int nodeCount, PrintWriter out) {
