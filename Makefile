@@ -3,19 +3,16 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
-.PHONY: bench-migration test-resharding
-.PHONY: test-cluster bench-cluster-failover test-control-plane bench-cluster test-embedded-soak bench-embedded test-checker test-history bench-quorum
+.PHONY: test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
-.PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean bench bench-aof bench-tls bench-scripts bench-quick \
-	bench-throughput bench-cores bench-memory \
-	bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover bench-partition bench-hosts bench-micro bench-churn bench-overwrites bench-limits \
-	bench-proportion bench-first-calls bench-console format
+.PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
+.PHONY: bench format
 
 build: ## Build launcher/target/dist, the archive and the AOT caches.
 	$(MVN) -T 2 -DskipTests package
 
 help: ## List the targets.
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-18s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z%-]+:.*## / { printf "%-18s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 # The packages contain no AOT caches of the build machine.
 jars:
@@ -81,7 +78,7 @@ screenshots: ## Regenerate the console's screenshots for the README and the manu
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
 	@$(MAKE) test-one T=ThreeHostsIT ARGS=-Dvedette.hosts=yes
 
-test-checker: ## Unit-test the history checker.
+test-checker: ## Unit-test the history checker and the benchmark suite.
 	python3 -m unittest discover -s bench
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
@@ -119,94 +116,11 @@ clean: ## Delete the build output.
 format: ## Format all Java sources.
 	$(MVN) spotless:apply
 
-bench-quick: ## SET and GET throughput against Redis; a few minutes.
-	bench/quick.py
+bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write the results page; 30 min.
+	bench/run summary --publish $(ARGS)
 
-bench: ## The main comparisons with Redis; 3 h. Writes docs/benchmarks/latest.md.
-	$(MAKE) bench-throughput bench-memory bench-churn bench-latency bench-start bench-rdb bench-sync bench-lag bench-failover
-	bench/report.py
-
-bench-throughput: ## Ten commands at two value sizes and three pipeline depths; 20 min.
-	bench/throughput.py
-
-bench-memory: ## Resident memory for identical datasets; 1 h. ARGS="--rounds 1 --only hashes".
-	bench/memory.py $(ARGS)
-
-bench-cores: ## CPU per thread with I/O threads; 10 min (ARGS=--short: 2). Writes docs/benchmarks/cores.md.
-	bench/cores.py --write $(ARGS)
-
-bench-aof: bench/target/bench.jar ## AOF write cost and load time; 15 min. ARGS="--only always".
-	bench/aof.py $(ARGS)
-
-bench-tls: ## SET and GET over TLS; 4 min.
-	bench/tls.py
-
-bench-scripts: ## EVALSHA of a rate limiter and of BullMQ jobs; needs npm; 2 min.
-	bench/scripts.py $(ARGS)
-
-bench-rdb: ## Save and load 5,000,000 keys; 5 min.
-	bench/rdb.py
-
-bench-failover: ## Five failover scenarios; 30 min. ARGS="--only kill --rounds 1".
-	bench/failover.py $(ARGS)
-
-bench-partition: ## Lost writes and recovery time in network partitions. Needs root; 20 min. ARGS="--cases master".
-	bench/partition.py $(ARGS)
-
-bench-migration: ## Move half of 2 million keys under load, beside Valkey's atomic migration and redis-cli's reshard; 15 min.
-	scripts/with-peers.sh sh -c 'PEER="$$VALKEY9" bench/migration.py $(ARGS)'
-
-bench-cluster: ## Throughput and memory of one node in cluster mode beside standalone mode, and the same for Valkey; 10 min.
-	scripts/with-peers.sh sh -c 'PEER="$$VALKEY9" bench/cluster.py $(ARGS)'
-
-bench-cluster-failover: ## A shard's failover time and the control traffic, beside a Valkey cluster; 5 min. ARGS="--shards 15" gives 30 nodes.
-	scripts/with-peers.sh sh -c 'PEER="$$VALKEY9" bench/cluster_failover.py $(ARGS)'
-
-bench-quorum: ## Quorum mode's throughput beside asynchronous replication and Valkey's WAIT, and its recovery times; 5 min.
-	scripts/with-peers.sh bench/quorum.py $(ARGS)
-
-bench-hosts: ## Event-bus recovery with 3 and 30 hosts. Needs root and 6 GB; 10 min. ARGS="--counts 3".
-	bench/hosts.py $(ARGS)
-
-bench-limits: ## Behaviour when 256 MB to 2 GB of memory fills up; 12 min. Writes docs/benchmarks/limits.md.
-	bench/limits.py --write $(ARGS)
-
-bench-proportion: ## Find commands that scale worse than in Redis; 30 min. ARGS="--only ZADD --all".
-	bench/proportion.py $(ARGS)
-
-bench-first-calls: ## Latency of each command's first call; 5 min. Writes docs/benchmarks/first-calls.md.
-	bench/first_calls.py --write $(ARGS)
-
-bench-console: ## Browser CPU for a console tab with 50 servers; 4 min.
-	bench/console.py
-
-bench-embedded: ## Cost of a JUnit class, beside jedis-mock and embedded-redis; 3 min. ARGS="--rounds 1".
-	$(MVN) -q -Dquick -DskipTests -pl embedding/junit5 -am package
-	bench/embedded.py $(ARGS)
-
-bench-start: ## Time from exec to the first PONG, and idle CPU.
-	bench/start.py
-
-bench-latency: bench/target/bench.jar ## Latency at a fixed rate, also during snapshots and expiry; 10 min.
-	bench/latency.py
-
-bench-sync: bench/target/bench.jar ## Full sync duration, client latency during it, and resync after a disconnect; 10 min.
-	bench/sync.py
-
-bench-lag: bench/target/bench.jar ## Replication lag and the cost of replicas to the master; 10 min.
-	bench/lag.py
-
-bench-micro: bench/target/bench.jar ## JMH microbenchmarks of the store; under 5 min. ONLY=regexp, ARGS="JMH options".
-	$(BENCH_JAVA) dev.vedette.bench.Micro $(ARGS) '$(ONLY)'
-
-BENCH_JAVA = "$$(scripts/jdk25.sh)/bin/java" @launcher/src/dist/jvm/common.options @launcher/src/dist/jvm/store.options \
-	-cp 'bench/target/bench.jar:bench/target/lib/*'
-
-bench-churn: ## Master and replica memory after mixed writes; 30 min. ARGS="--rounds 1".
-	bench/churn.py $(ARGS)
-
-bench-overwrites: bench/target/bench.jar ## String storage after sustained overwrites and deletes; 2 min. ARGS="keys operations".
-	$(BENCH_JAVA) dev.vedette.bench.Churn $(ARGS)
+bench-%: ## Run one benchmark, such as bench-quick, with ARGS. `bench/run --help` lists them.
+	bench/run $* $(ARGS) $(if $(ONLY),--only '$(ONLY)')
 
 bench/target/bench.jar: $(shell find libraries store-verticle replication-verticle bench -path '*/src/main/*' -name '*.java')
 	$(MVN) -DskipTests -pl bench -am package

@@ -90,7 +90,7 @@ def always(rounds):
                              *(servers.median(rates[server]) for server in both), "requests/s", aim, "at least")
 
 
-def rewriting(server, rate):
+def rewriting(server, rate, **load):
     """Latencies while one rewrite follows the other."""
 
     def rewrite(ended):
@@ -101,7 +101,7 @@ def rewriting(server, rate):
                     if ended.wait(0.05):
                         break
 
-    result = latency.measure(server, rate, rewrite)
+    result = latency.measure(server, rate, rewrite, **load)
     rewritten(server)
     return result
 

@@ -152,13 +152,13 @@ CASES = {
 def start(stack, threads):
     """The servers by their names in the tables: ours with I/O threads, ours without, the peer."""
     ours = os.path.join(servers.HOME, "bin", "vedette-server")
-    peer = os.path.basename(servers.PEER)
+    peer, cold = servers.PEER_NAME, servers.peer_options("--warm-up", "no")
     threaded = ["--io-threads", str(threads)]
     plans = [("Vedette, io-threads %d" % threads, ours, threaded + ["--events-per-io-thread", "0", "--warm-up", "no"]),
              ("Vedette, io-threads 1", ours, ["--io-threads", "1", "--warm-up", "no"]),
-             (peer, servers.PEER, [])]
+             (peer, servers.PEER, cold)]
     if CORES >= 4:
-        plans.append(("%s, io-threads %d" % (peer, threads), servers.PEER, threaded + ["--io-threads-do-reads", "yes"]))
+        plans.append(("%s, io-threads %d" % (peer, threads), servers.PEER, cold + threaded + ["--io-threads-do-reads", "yes"]))
     everyone = [stack.enter_context(servers.Server(*plan)) for plan in plans]
     for server in everyone:
         requests(2 * KEYS, 50, 64, "SET key:__rand_int__ abc")(server, 1)
@@ -218,7 +218,7 @@ def main():
     with contextlib.ExitStack() as stack:
         everyone = start(stack, asked.threads)
         for case in cases.values():  # until the JVM has compiled all of them
-            for server in everyone[:2]:
+            for server in everyone if servers.peer_options("--warm-up") else everyone[:2]:
                 case(server, 1.5 * scale)
         for name, case in cases.items():
             print(name, flush=True)

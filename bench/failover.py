@@ -192,26 +192,30 @@ class Listener(threading.Thread):
 
 
 class Family:
-    def __init__(self, kind, options):
+    def __init__(self, kind, options, peer=servers.PEER, server_config=""):
         self.kind = kind
         self.directory = tempfile.mkdtemp(prefix="bench-failover-")
         self.nodes, self.sentinels, self.events = [], [], []
         ours = kind == "vedette"
-        server = os.path.join(servers.HOME, "bin", "vedette-server") if ours else servers.PEER
-        sentinel = os.path.join(servers.HOME, "bin", "vedette-sentinel") if ours else servers.PEER
+        server = os.path.join(servers.HOME, "bin", "vedette-server") if ours else peer
+        sentinel = os.path.join(servers.HOME, "bin", "vedette-sentinel") if ours else peer
         cluster = []
         if ours and options.clustered:
             cluster = ["--cluster-config", self.cluster_file()]
         try:
-            self.nodes.append(Node(self, "server0", server, [], ""))
+            self.nodes.append(Node(self, "server0", server, [], server_config))
+            # The first sync is not measured, so it starts without the default delay.
+            delay = ask(self.nodes[0].port, "CONFIG", "GET", "repl-diskless-sync-delay")
+            ask(self.nodes[0].port, "CONFIG", "SET", delay[0], 0)
             for number in (1, 2):
                 self.nodes.append(Node(
-                    self, "server%d" % number, server, [], "replicaof 127.0.0.1 %d\n" % self.nodes[0].port))
+                    self, "server%d" % number, server, [], server_config + "replicaof 127.0.0.1 %d\n" % self.nodes[0].port))
             watch = "sentinel monitor %s 127.0.0.1 %d 2\nsentinel down-after-milliseconds %s %d\n" % (
                 MASTER, self.nodes[0].port, MASTER, options.down_after)
             for number in range(3):
                 self.sentinels.append(Node(self, "sentinel%d" % number, sentinel, cluster if ours else ["--sentinel"], watch))
             self.settle(cluster)
+            ask(self.nodes[0].port, "CONFIG", "SET", *delay)
             for number, node in enumerate(self.sentinels):
                 Listener(number, node.port, self.events)
         except BaseException:
@@ -458,7 +462,7 @@ def shutdown(family):
     return accident(family, end, lambda: start_again(master))
 
 
-def planned(family):
+def planned(family, await_replicas=True):
     writer = Writer(family)
     until(lambda: len(writer.acknowledged) > 500, 20, "the writer does not get on")
     full = family.full_syncs()
@@ -475,6 +479,8 @@ def planned(family):
              "longest pause between writes": writer.longest_pause_ms(began),
              "acknowledged": len(writer.acknowledged),
              "lost": writer.lost(port)}
+    if not await_replicas:
+        return found
     others = [node for node in family.nodes if node.port != port]
     linked = until(
         lambda: all(follows(node, port) and info(node.port, "replication")["master_link_status"] == "up"

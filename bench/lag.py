@@ -4,7 +4,7 @@ which is then looked for on a replica (dev.vedette.bench.Lag): with one replica,
 Then what two replicas cost their master: SET as fast as possible by redis-benchmark with two replicas attached, over the
 same without. All processes share the machine, so there the replicas' own work counts, too.
 
-Medians of the rounds, which alternate between the servers. Prints a table, and writes it to target/bench/lag.json.
+Medians of the rounds, which alternate between the servers. Prints a table, and writes it to target/bench.
 
 Usage: bench/lag.py [rounds, default 5]
 """

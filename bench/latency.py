@@ -4,7 +4,7 @@ reaches; steady, while BGSAVE runs, and while 1,000,000 keys expire at one insta
 between the servers. The generator (dev.vedette.bench.Load) counts from when a request was due, and shares the machine: many late
 sends in the quiet phase mean that something else had the cores, and that the figures are worth nothing.
 
-Prints a table, and writes it to target/bench/latency.json.
+Prints a table, and writes it to target/bench.
 
 Usage: bench/latency.py [rounds, default 5]   (VEDETTE_BENCH_KEYS=n for fewer keys, to try it out)
 """
@@ -30,9 +30,9 @@ PHASES = ["steady", "while BGSAVE runs", "while keys expire"]
 AIM = 1.0
 
 
-def measure(server, rate, meanwhile=None, warmup=WARMUP_SECONDS, seconds=SECONDS):
+def measure(server, rate, meanwhile=None, warmup=WARMUP_SECONDS, seconds=SECONDS, keys=KEYS):
     """The generator's figures; meanwhile(ended) runs beside the measurement, until ended is set."""
-    process = servers.generator(server, "--rate", str(rate), "--keys", str(KEYS), "--seconds", str(seconds),
+    process = servers.generator(server, "--rate", str(rate), "--keys", str(keys), "--seconds", str(seconds),
                         "--warmup", str(warmup), "--format", "json")
     servers.begun(process)
     ended = threading.Event()
@@ -47,7 +47,7 @@ def measure(server, rate, meanwhile=None, warmup=WARMUP_SECONDS, seconds=SECONDS
             beside.join()
 
 
-def saving(server, rate):
+def saving(server, rate, **load):
     """One BGSAVE after the other, so that all of the measurement lies within one."""
     saves = []
 
@@ -60,7 +60,7 @@ def saving(server, rate):
                         break
                 saves.append(line.info("persistence", "rdb_last_bgsave_status"))
 
-    result = measure(server, rate, save)
+    result = measure(server, rate, save, **load)
     with servers.Line(server) as line:
         while line.info("persistence", "rdb_bgsave_in_progress") != "0":
             time.sleep(0.05)
@@ -129,7 +129,7 @@ def main():
                         print("%s reached only %.0f requests/s %s" % (server.name, result["rate"], phase), flush=True)
                     results[phase, server.name].append(result)
     table = list(rows(results))
-    print("%-26s %12s %12s %8s" % ("milliseconds", "vedette", "redis", "ratio"))
+    print("%-26s %12s %12s %8s" % ("milliseconds", "vedette", servers.PEER_NAME, "ratio"))
     for row in table:
         print("%-26s %12.3f %12.3f %8.2f" % (row["what"], row["ours"], row["redis"], row["ratio"]))
     for phase in PHASES:

@@ -176,7 +176,7 @@ def main():
     arguments.add_argument("--all", action="store_true", help="prints the other rows, too")
     chosen = arguments.parse_args()
     print("ms at n = %d and %d, growth, ms that a PING waits at the latter" % (chosen.n, chosen.n * FACTOR))
-    print("%-12s %37s %37s" % ("", "Vedette", "Redis"))
+    print("%-12s %37s %37s" % ("", "Vedette", servers.PEER_NAME))
     count = 0
     with servers.vedette(OPTIONS) as vedette_server, servers.redis(OPTIONS) as redis_server:
         vedette, redis = Subject(vedette_server), Subject(redis_server)

@@ -50,7 +50,7 @@ def main():
                 run(server, test, 16, 1_000_000)  # fills the key range, warms up
             check(server)
         print("%-4s %9s %16s %16s %8s %10s %12s" % (
-            "test", "pipeline", "vedette req/s", "redis req/s", "ratio", "CPU ratio", "floor"))
+            "test", "pipeline", "vedette req/s", "peer req/s", "ratio", "CPU ratio", "floor"))
         below = 0
         for pipeline in sorted(REQUESTS):
             for test in ("set", "get"):

@@ -2,9 +2,10 @@
 """Measures the price of quorum mode, and prints Markdown tables. Takes about five minutes.
 
 Throughput: a master and two replicas on this machine, 50 clients, in alternating rounds for quorum mode, asynchronous
-replication, and Valkey with WAIT 2. Recovery: the time from a fault until quorum mode acknowledges the next write.
+replication, and the peer with WAIT 2. Recovery: the time from a fault until quorum mode acknowledges the next write.
 
-VALKEY9 names valkey-server; valkey-benchmark must be in the same directory. `make bench-quorum` installs both.
+VALKEY9 names valkey-server; valkey-benchmark must be in the same directory. `bench/run quorum` installs both. PEER names
+another peer.
 """
 import argparse
 import contextlib
@@ -41,9 +42,9 @@ def call(port: int, *command: str | int) -> Any:
 class Group:
     """Three servers on loopback, identified by their ports. Vedette's also have three sentinels."""
 
-    def __init__(self, directory: Path, valkey: str = "", quorum: bool = False) -> None:
+    def __init__(self, directory: Path, peer: str = "", quorum: bool = False) -> None:
         self.directory = directory
-        self.valkey = valkey
+        self.peer = peer
         self.quorum = quorum
         self.servers: list[int] = []
         self.sentinels: list[int] = []
@@ -53,12 +54,12 @@ class Group:
     @contextlib.contextmanager
     def running(self) -> Iterator["Group"]:
         try:
-            own = [] if self.valkey else ["warm-up no"] + (["write-quorum majority"] if self.quorum else [])
+            own = servers.peer_options("warm-up no") if self.peer else ["warm-up no"] + (["write-quorum majority"] if self.quorum else [])
             for _ in range(3):
                 role = [f"replicaof 127.0.0.1 {self.servers[0]}"] if self.servers else []
                 self.servers.append(self.add("server", ['save ""', "repl-diskless-sync-delay 0", *own, *role]))
             eventually("the replicas", lambda: require(self.info(self.servers[0])["connected_slaves"] == "2", "not connected"))
-            for _ in range(0 if self.valkey else 3):
+            for _ in range(0 if self.peer else 3):
                 self.sentinels.append(self.add("sentinel", [f"sentinel monitor bench 127.0.0.1 {self.servers[0]} 2",
                                                             f"sentinel down-after-milliseconds bench {DOWN_AFTER_MS}",
                                                             "sentinel failover-timeout bench 5000"]))
@@ -74,7 +75,7 @@ class Group:
         home = self.directory / str(port)
         home.mkdir()
         (home / "conf").write_text("\n".join([f"port {port}", "bind 127.0.0.1", f'dir "{home}"', "logfile log", *directives, ""]))
-        self.commands[port] = [self.valkey or str(Path(servers.HOME, "bin", f"vedette-{program}")), str(home / "conf")]
+        self.commands[port] = [self.peer or str(Path(servers.HOME, "bin", f"vedette-{program}")), str(home / "conf")]
         self.start(port)
         return port
 
@@ -133,13 +134,13 @@ class Load:
         return (self.calls(port) - before) / elapsed
 
 
-def measure_throughput(quorum: Group, plain: Group, valkey: Group, options: argparse.Namespace) -> None:
-    generator = Path(valkey.valkey).with_name("valkey-benchmark")
+def measure_throughput(quorum: Group, plain: Group, other: Group, generator: Path, options: argparse.Namespace) -> None:
+    name = servers.PEER_NAME if os.environ.get("PEER") else "Valkey"
     rows = {f"{command[0]}, pipeline {pipeline}": [Load(generator, quorum, command[0], command, pipeline),
                                                    Load(generator, plain, command[0], command, pipeline),
-                                                   Load(generator, valkey, command[0], command + WAIT * (command is SET), pipeline)]
+                                                   Load(generator, other, command[0], command + WAIT * (command is SET), pipeline)]
             for command in (SET, GET) for pipeline in (1, 16)}
-    batched = Load(generator, valkey, "SET", ["16", *SET, *WAIT], 1)
+    batched = Load(generator, other, "SET", ["16", *SET, *WAIT], 1)
     loads = [load for row in rows.values() for load in row] + [batched]
     for _ in range(options.warm_up_rounds):
         for load in loads:
@@ -147,14 +148,14 @@ def measure_throughput(quorum: Group, plain: Group, valkey: Group, options: argp
     for _ in range(options.rounds):
         for load in loads:
             load.rates.append(load.run(options.seconds))
-    print("| Requests per second | Quorum mode | Asynchronous | Valkey, `WAIT 2` after each write | Ratio to asynchronous |"
-          " Ratio to Valkey |")
+    print(f"| Requests per second | Quorum mode | Asynchronous | {name}, `WAIT 2` after each write | Ratio to asynchronous |"
+          f" Ratio to {name} |")
     print("|---|--:|--:|--:|--:|--:|")
     for title, row in rows.items():
         ours, asynchronous, peer = (statistics.median(load.rates) for load in row)
         print(f"| {title} | {ours:,.0f} | {asynchronous:,.0f} | {peer:,.0f} | {ours / asynchronous:.2f} | {ours / peer:.2f} |")
     print(f"\nMedians of {options.rounds} alternating rounds of about {options.seconds:g} s, with {CLIENTS} clients and {KEYS:,} keys."
-          f" All processes share {len(os.sched_getaffinity(0))} cores.\nValkey {valkey.info(valkey.master(), 'server')['valkey_version']}"
+          f" All processes share {len(os.sched_getaffinity(0))} cores.\n{name}"
           f" reaches {statistics.median(batched.rates):,.0f} writes per second with one `WAIT 2` per pipeline of 16."
           " Its reads do not wait for replicas.\n", flush=True)
 
@@ -216,13 +217,13 @@ def main() -> None:
         parser.error("--rounds and --seconds must be positive")
     valkey = os.environ.get("VALKEY9", "")
     if options.only != "recovery" and not (valkey and Path(valkey).with_name("valkey-benchmark").exists()):
-        parser.error("set VALKEY9 to a valkey-server that has valkey-benchmark beside it, or run `make bench-quorum`")
+        parser.error("set VALKEY9 to a valkey-server that has valkey-benchmark beside it, or run `bench/run quorum`")
     end_when_told()
     try:
         with tempfile.TemporaryDirectory(prefix="bench-quorum-") as name, Group(Path(name), quorum=True).running() as quorum:
             if options.only != "recovery":
-                with Group(Path(name)).running() as plain, Group(Path(name), valkey=valkey).running() as peer:
-                    measure_throughput(quorum, plain, peer, options)
+                with Group(Path(name)).running() as plain, Group(Path(name), peer=os.environ.get("PEER") or valkey).running() as peer:
+                    measure_throughput(quorum, plain, peer, Path(valkey).with_name("valkey-benchmark"), options)
             if options.only != "throughput":
                 measure_recovery(quorum, options.rounds)
     except Unmet as problem:

@@ -1,14 +1,10 @@
-#!/usr/bin/env python3
-"""Keeps what the benchmarks found and writes docs/benchmarks/latest.md from it.
+"""Prints and stores the results of the detailed benchmarks. "redis" stands for the peer.
 
-Each benchmark leaves target/bench/NAME.json: {"name": ..., "rows": [{"what", "ours", "redis", "unit", "ratio", "aim",
+Each benchmark leaves target/bench/NAME-PEER.json: {"name": ..., "rows": [{"what", "ours", "redis", "unit", "ratio", "aim",
 "kind"}]}. A ratio is ours / Redis. The aim is the most that the ratio may be, or the least when "kind" is "at least"; when
 "kind" is "absolute" the aim is the most that our own figure may be, when it is "absolute least" the least.
-
-Usage: bench/report.py        writes the page from all that is there; what is not there stays in the page as it was
 """
 import datetime
-import glob
 import json
 import os
 import platform
@@ -19,23 +15,6 @@ import sys
 import servers
 
 FOUND = os.path.join(servers.HOME, "target", "bench")
-PAGE = os.path.join(servers.HOME, "docs", "benchmarks", "latest.md")
-TITLES = {
-    "throughput": "Throughput and CPU",
-    "memory": "Resident memory",
-    "churn": "Memory after mixed writes",
-    "aof": "The append-only file",
-    "tls": "Throughput with TLS",
-    "latency": "Latency at half of the maximum rate",
-    "start": "Startup and idle CPU",
-    "rdb": "Saving and loading",
-    "sync": "Full sync",
-    "lag": "Replication lag",
-    "failover": "Failovers",
-    "partition": "Network partitions",
-    "hosts": "Event bus recovery after a partition",
-    "micro": "Microbenchmarks",
-}
 
 
 def row(what, ours, redis, unit, aim=None, kind="at most"):
@@ -44,19 +23,22 @@ def row(what, ours, redis, unit, aim=None, kind="at most"):
             "aim": aim, "kind": kind}
 
 
+def results_path(name):
+    return os.path.join(FOUND, "-".join([name, *re.findall(r"[\w.]+", servers.PEER_NAME.lower())]) + ".json")
+
+
 def keep(name, rows, note=""):
-    """Leaves what a benchmark found for the page, which is about Redis and nobody else."""
-    if "PEER" in os.environ:
-        return
+    """Stores a benchmark's results, with the commit, the peer and the machine."""
     os.makedirs(FOUND, exist_ok=True)
-    with open(os.path.join(FOUND, name + ".json"), "w") as file:
+    with open(results_path(name), "w") as file:
         json.dump({"name": name, "note": note, "when": datetime.date.today().isoformat(), "commit": commit(),
-                   "rows": rows}, file, indent=1)
+                   "clean": not commit().endswith("-dirty"), "peer": first_line(servers.PEER, "--version"),
+                   "machine": machine(), "rows": rows}, file, indent=1)
 
 
 def merged(name, rows):
     """The rows that were kept under that name, with these in the place of their namesakes."""
-    path = os.path.join(FOUND, name + ".json")
+    path = results_path(name)
     if not os.path.exists(path):
         return rows
     with open(path) as file:
@@ -107,7 +89,7 @@ def lines(rows):
                "" if ratio is None else "%.2f" % ratio, aim_text(entry), verdicts[reached(entry)])
 
 
-HEAD = ("metric", "Vedette", "Redis", "unit", "ratio", "target", "met")
+HEAD = ("metric", "Vedette", servers.PEER_NAME, "unit", "ratio", "target", "met")
 
 
 def show(rows):
@@ -146,60 +128,3 @@ def machine():
 def java_home():
     return subprocess.run([os.path.join(servers.HOME, "scripts", "jdk25.sh")],
                           capture_output=True, text=True).stdout.strip()
-
-
-def flags():
-    found = []
-    for name in ("common", "store"):
-        with open(os.path.join(servers.HOME, "launcher", "src", "dist", "jvm", name + ".options")) as options:
-            found += [line.strip() for line in options if line.startswith("-XX")]
-    return " ".join(found)
-
-
-def section(name, result):
-    """A benchmark's part of the page, without its title."""
-    part = ["`make bench-%s`, commit %s, %s." % (name, result.get("commit", "unknown"), result.get("when", "")), ""]
-    if result.get("note"):
-        part += [result["note"], ""]
-    part += ["| %s |" % " | ".join(HEAD), "|---|" + "---:|" * (len(HEAD) - 1)]
-    return "\n".join(part + ["| %s |" % " | ".join(line) for line in lines(result["rows"])])
-
-
-def sections_of_page():
-    """The parts of the page as it is, by title."""
-    if not os.path.exists(PAGE):
-        return {}
-    with open(PAGE) as file:
-        parts = re.split(r"^## (.*)$", file.read(), flags=re.MULTILINE)
-    return {title: text.strip() for title, text in zip(parts[1::2], parts[2::2])}
-
-
-def write_page():
-    results = {}
-    for path in glob.glob(os.path.join(FOUND, "*.json")):
-        with open(path) as file:
-            result = json.load(file)
-        results[result["name"]] = result
-    if not results:
-        raise SystemExit("Nothing in %s: run a benchmark first." % FOUND)
-    sections = sections_of_page()
-    sections.update({TITLES.get(name, name): section(name, result) for name, result in results.items()})
-    page = ["# Results against Redis", "",
-            "Generated by `make bench`. Ratios are Vedette / Redis from the same run. Sections with different dates may"
-            " come from different machines. See the [methods and scenario names](README.md).", "",
-            "| | |", "|---|---|",
-            "| Machine | %s |" % machine(),
-            "| Redis | %s |" % first_line("redis-server", "--version"),
-            "| Java | %s |" % first_line(os.path.join(java_home(), "bin", "java"), "--version"),
-            "| Flags | `%s` |" % flags(), ""]
-    order = list(TITLES.values())
-    for title in sorted(sections, key=lambda t: order.index(t) if t in order else len(order)):
-        page += ["## " + title, "", sections[title], ""]
-    os.makedirs(os.path.dirname(PAGE), exist_ok=True)
-    with open(PAGE, "w") as file:
-        file.write("\n".join(page))
-    print("Written: " + os.path.relpath(PAGE, servers.HOME))
-
-
-if __name__ == "__main__":
-    write_page()

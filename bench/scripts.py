@@ -84,7 +84,7 @@ def main() -> None:
         checkouts = {"before": arguments.before, "vedette": servers.HOME}
         running = [stack.enter_context(servers.Server(name, os.path.join(home, "bin", "vedette-server"), ["--warm-up", "no"]))
                    for name, home in checkouts.items() if home]
-        running.append(stack.enter_context(servers.Server(os.path.basename(servers.PEER), servers.PEER)))
+        running.append(stack.enter_context(servers.Server(servers.PEER_NAME, servers.PEER, servers.peer_options("--warm-up", "no"))))
         print("| workload | server | operations/s | CPU µs per operation | CPU range |\n|---|---|---:|---:|---:|")
         for name, workload in workloads.items():
             rounds = [[measure(workload, server) for server in running] for _ in range(WARM_UP_ROUNDS + arguments.rounds)]

@@ -1,4 +1,5 @@
 """The two servers of a benchmark, started alike, side by side on this machine, and what asks them."""
+import ctypes
 import json
 import os
 import shutil
@@ -8,7 +9,8 @@ import tempfile
 import time
 
 HOME = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-PEER = os.environ.get("PEER", "redis-server")
+PEER = os.environ.get("PEER") or "redis-server"
+PEER_NAME = os.environ.get("PEER_NAME") or os.path.basename(PEER)
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 PAGE_BYTES = os.sysconf("SC_PAGE_SIZE")
 REPLICATION_SECONDS_MAX = 120
@@ -69,9 +71,10 @@ class Server:
 
     def cpu_seconds(self):
         """User and system time of the process so far."""
-        with open("/proc/%d/stat" % self.process.pid) as stat:
-            fields = stat.read().rsplit(")", 1)[1].split()
-        return (int(fields[11]) + int(fields[12])) / TICKS_PER_SECOND
+        clock = ctypes.c_int()  # /proc/PID/stat counts in steps of 10 ms, too coarse for short rounds
+        if self.process.poll() is not None or ctypes.CDLL(None).clock_getcpuclockid(self.process.pid, ctypes.byref(clock)) != 0:
+            raise SystemExit("%s has exited" % self.name)
+        return time.clock_gettime(clock.value)
 
     def loop_seconds(self):
         """Time on a processor so far of the thread that runs the commands."""
@@ -115,7 +118,13 @@ def vedette(options=()):
 
 def redis(options=()):
     """What we compare with: PEER in the environment, or redis-server."""
-    return Server("redis", PEER, options)
+    return Server("redis", PEER, options).warmed_up()
+
+
+def peer_options(*own):
+    """Options that only Vedette accepts, if the peer is another Vedette build; otherwise none."""
+    version = subprocess.run([PEER, "--version"], capture_output=True, text=True).stdout
+    return list(own) if "build=vedette" in version else []
 
 
 def both(options=()):

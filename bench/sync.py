@@ -10,7 +10,7 @@ when a request was due. Memory: of the process and its children (proportional se
 what it was before; of a replica that was empty, over what it is afterwards. It is looked at 20 times a second, for which
 the kernel walks all page tables and holds up the process, a large part of what clients wait for: hence the pair of its own.
 
-Prints a table, and writes it to target/bench/sync.json.
+Prints a table, and writes it to target/bench.
 
 Usage: bench/sync.py [rounds, default 5]   (VEDETTE_BENCH_KEYS=n for fewer keys, to try it out)
 """

@@ -31,14 +31,16 @@ def requests(test, pipeline):
     return int(REQUESTS[pipeline] * SHARE.get(test, {}).get(pipeline, 1))
 
 
-def run(server, test, pipeline, size, count, clients=CLIENTS, keys=KEYS):
-    """Requests per second, and CPU seconds of the server per million requests."""
+def run(server, test, pipeline, size, count, clients=CLIENTS, keys=KEYS, command=()):
+    """Requests per second, and CPU seconds of the server per million requests. A command replaces the built-in test."""
     before = server.cpu_seconds()
     output = subprocess.run(
-        ["redis-benchmark", *server.load_options, "-t", test, "-P", str(pipeline), "-n", str(count), "-r", str(keys),
-         "-c", str(clients), "-d", str(size), "--csv"],
+        ["redis-benchmark", *server.load_options, "-P", str(pipeline), "-n", str(count), "-r", str(keys),
+         "-c", str(clients), "-d", str(size), "--csv", *(command or ("-t", test))],
         capture_output=True, text=True, timeout=600, check=True).stdout
     cpu = server.cpu_seconds() - before
+    if command:
+        return float(output.splitlines()[-1].split('","')[-7]), cpu / count * 1e6
     wanted = {"mset": "mset (10 keys)", "lrange_100": "lrange_100 (first 100 elements)"}.get(test, test)
     for line in output.splitlines():
         fields = [field.strip('"') for field in line.split('","')]

@@ -1,0 +1,47 @@
+"""The state of this checkout and its build."""
+import os
+import subprocess
+from collections.abc import Iterable
+from pathlib import Path
+
+import report
+
+from .programs import HOME
+
+DIST = HOME / "launcher/target/dist/lib"
+BENCH_JAR = "bench/target/bench.jar"
+
+
+def git(*arguments: str) -> str:
+    """Returns git's output, or "" outside a repository."""
+    return subprocess.run(["git", "-C", HOME, *arguments], capture_output=True, text=True).stdout.strip()
+
+
+def commit() -> str:
+    return git("rev-parse", "--short=10", "HEAD") or "unknown"
+
+
+def is_clean() -> bool:
+    return commit() != "unknown" and not git("status", "--porcelain")
+
+
+def newest(paths: Iterable[Path]) -> float:
+    return max((path.stat().st_mtime for path in paths if path.exists()), default=0)
+
+
+def is_built() -> bool:
+    """True if the server has its AOT cache, and no source file of the server is newer than the build."""
+    modules = ["launcher", "libraries", "store-verticle", "replication-verticle", "sentinel-verticle"]
+    sources = [HOME / name for name in git("ls-files", *modules).splitlines() if "/src/main/" in name and "/testkit/" not in name]
+    return (DIST / "aot/server.aot").exists() and newest(sources) <= newest(DIST.glob("*.jar"))
+
+
+def build(*command: str) -> None:
+    if subprocess.run(command, cwd=HOME, env={**os.environ, "JAVA_HOME": report.java_home()}).returncode != 0:
+        raise SystemExit(f"`{' '.join(command)}` failed.")
+
+
+def build_load_generator() -> None:
+    """Builds the jar only if the generator itself has changed. It does not use the server's classes."""
+    if newest([HOME / BENCH_JAR]) < newest(HOME.glob("bench/src/main/java/dev/vedette/bench/*.java")):
+        build("make", BENCH_JAR)

@@ -1,0 +1,104 @@
+"""The results of a run: samples, their aggregation, and the JSON file that stores them."""
+import json
+import math
+import statistics
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+
+from .programs import OURS
+
+RATE = "requests/s"
+CPU = "CPU µs per request"
+
+
+@dataclass
+class Row:
+    """One metric of one case. Each server has one sample per round; None means that the awaited event never happened."""
+
+    case: str
+    title: str
+    metric: str
+    samples: dict[str, list[float | None]] = field(default_factory=dict)
+
+    def median(self, server: str) -> float:
+        return statistics.median(math.inf if sample is None else sample for sample in self.samples[server])
+
+    def ratio(self, peer: str) -> float | None:
+        """Returns Vedette / peer, or None if either median is zero or infinite."""
+        ours, theirs = self.median(OURS), self.median(peer)
+        return ours / theirs if 0 < ours < math.inf and 0 < theirs < math.inf else None
+
+
+@dataclass
+class Results:
+    commit: str
+    clean: bool  # the tree had no uncommitted changes, from the start of the run to its end
+    built: bool  # the build was current and had its AOT cache
+    date: str
+    machine: str
+    java: str
+    versions: dict[str, str]  # by server name, Vedette first
+    plan: str
+    scale: float
+    warm_up: bool
+    methods: dict[str, str] = field(default_factory=dict)  # by section
+    seconds: dict[str, float] = field(default_factory=dict)  # by section
+    rows: list[Row] = field(default_factory=list)
+
+    @property
+    def peers(self) -> list[str]:
+        return [name for name in self.versions if name != OURS]
+
+    def find(self, case: str, metric: str) -> Row | None:
+        return next((row for row in self.rows if (row.case, row.metric) == (case, metric)), None)
+
+    def add(self, case: str, title: str, server: str, metrics: dict[str, float]) -> None:
+        """Records one round of one server."""
+        for metric, value in metrics.items():
+            row = self.find(case, metric)
+            if row is None:
+                row = Row(case, title, metric)
+                self.rows.append(row)
+            row.samples.setdefault(server, []).append(float(f"{value:.6g}") if math.isfinite(value) else None)
+
+    def section(self, name: str) -> list[Row]:
+        return [row for row in self.rows if row.case.startswith(name + "/")]
+
+    def as_json(self) -> str:
+        """Returns JSON with each row on one line."""
+        members = [f"{json.dumps(key)}: {json.dumps(value)}" for key, value in asdict(self).items() if key != "rows"]
+        rows = ",\n  ".join(json.dumps(asdict(row)) for row in self.rows)
+        return "{\n " + ",\n ".join([*members, f'"rows": [\n  {rows}\n ]']) + "\n}\n"
+
+    def save(self, path: Path) -> None:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(self.as_json(), encoding="utf-8")
+
+
+def load(path: Path) -> Results:
+    try:
+        fields = json.loads(path.read_text(encoding="utf-8"))
+        return Results(**{**fields, "rows": [Row(**row) for row in fields["rows"]]})
+    except (OSError, ValueError, TypeError, KeyError) as problem:
+        raise SystemExit(f"{path} is not a results file of `bench/run quick` or `bench/run summary`: {problem}")
+
+
+def mean(rows: Sequence[Row], title: str) -> Row:
+    """Returns a row with the geometric mean of each server's medians. Its ratios are the geometric means of the rows' ratios."""
+    return Row("mean", title, rows[0].metric,
+               {server: [statistics.geometric_mean(row.median(server) for row in rows)] for server in rows[0].samples})
+
+
+def pipeline_means(rows: Iterable[Row]) -> list[Row]:
+    """Returns the mean throughput and CPU for each pipeline depth that has several cases."""
+    groups: dict[tuple[int, str], list[Row]] = {}
+    for row in rows:
+        if row.metric in (RATE, CPU):
+            groups.setdefault((int(row.case.rpartition("/p")[2]), row.metric), []).append(row)
+    return [mean(group, f"Mean of {len(group)}, {pipelining(depth)}")
+            for (depth, _), group in sorted(groups.items(), key=lambda item: item[0][0]) if len(group) > 1]
+
+
+def pipelining(depth: int) -> str:
+    return "no pipeline" if depth == 1 else f"pipeline of {depth}"

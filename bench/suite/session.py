@@ -1,0 +1,68 @@
+"""Runs the selected cases, section by section."""
+import contextlib
+import datetime
+import os
+import time
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+import report
+
+from . import checkout, commands, failovers, footprint, tails, workloads
+from .plan import Plan
+from .pool import Pool
+from .programs import Program
+from .results import Results
+from .tables import section_table
+
+
+class Section(NamedTuple):
+    method: Callable[[Plan], str]
+    measure: Callable[[Sequence[str], Plan, Pool, Results], None]
+    cases: list[str]
+
+
+# Memory is first, because it needs unused servers. Failover is last, because it stops them.
+SECTIONS = {
+    "memory": Section(footprint.method, footprint.measure, list(footprint.CASES)),
+    "commands": Section(commands.method, commands.measure, list(commands.CASES)),
+    "workloads": Section(workloads.method, workloads.measure, list(workloads.CASES)),
+    "latency": Section(tails.method, tails.measure, list(tails.CASES)),
+    "failover": Section(failovers.method, failovers.measure, list(failovers.CASES)),
+}
+ALL_CASES = [case for section in SECTIONS.values() for case in section.cases]
+QUICK_CASES = [case for case in ALL_CASES if case not in workloads.EXTRA_CASES + tails.EXTRA_CASES]
+
+
+def servers_needed(cases: Sequence[str]) -> int:
+    """Returns the number of servers of each program that the cases use at the same time."""
+    replicas = [workloads.CASES[case][0].replicas for case in cases if case in workloads.CASES]
+    return max(1 + max(replicas, default=0), 1 + (tails.FULL_SYNC in cases), sum(case in footprint.CASES for case in cases))
+
+
+def run(cases: Sequence[str], plan: Plan, programs: Sequence[Program], output: Path) -> Results:
+    """Prints and saves the results after each section, so that an interrupted run keeps its finished sections."""
+    if any(case in footprint.CASES or case in tails.CASES for case in cases):
+        checkout.build_load_generator()
+    results = Results(
+        commit=checkout.commit(), clean=checkout.is_clean(), built=checkout.is_built(), date=datetime.date.today().isoformat(),
+        machine=report.machine(), java=report.first_line(os.path.join(report.java_home(), "bin", "java"), "--version"),
+        versions={program.name: program.version for program in programs}, plan=plan.name, scale=plan.scale, warm_up=plan.warm_up)
+    if not results.built:
+        print("Warning: the build is older than the sources or has no AOT cache. `make build` fixes that.", flush=True)
+    with contextlib.closing(Pool(programs, servers_needed(cases), plan.warm_up)) as pool:
+        for name, section in SECTIONS.items():
+            selected = [case for case in section.cases if case in cases]
+            if not selected:
+                continue
+            print(f"\nMeasuring {name}", flush=True)
+            began = time.monotonic()
+            section.measure(selected, plan, pool, results)
+            results.seconds[name] = round(time.monotonic() - began)
+            results.methods[name] = section.method(plan)
+            results.clean = results.clean and checkout.is_clean() and checkout.commit() == results.commit
+            results.save(output)
+            print(f"\n{section_table(results, name)}\n\n{results.methods[name]} Took {results.seconds[name]} s.", flush=True)
+    print(f"\nResults: {output}")
+    return results
