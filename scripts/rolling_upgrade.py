@@ -7,6 +7,7 @@ Runs three servers, three sentinels and a console on loopback, in one Hazelcast 
 While the versions are mixed, it runs a planned failover and kills the master. Needs redis-cli and takes a few minutes.
 """
 import json
+import signal
 import socket
 import subprocess
 import sys
@@ -22,7 +23,7 @@ SERVERS = (24701, 24702, 24703)
 SENTINELS = (24711, 24712, 24713)
 CONSOLE = 24720
 HAZELCAST_PORT, BUS_PORT = 24731, 24741
-WAIT_SECONDS_MAX = 300
+WAIT_SECONDS_MAX = 120
 
 
 def cli(port: int, *command: str) -> str:
@@ -140,8 +141,10 @@ class Deployment:
 
 
 def upgrade(deployment: Deployment, old: Path) -> None:
+    # One at a time: in eb1c6ed, a process may never finish joining if others join at the same moment.
     for port in SERVERS + SENTINELS + (CONSOLE,):
         deployment.start(port, old)
+        wait_until(f"{port} has joined", lambda: b"Joined the cluster" in (deployment.directory / str(port) / "log").read_bytes())
     wait_until("the old version runs in one Hazelcast cluster", lambda: is_settled() and console_nodes("bus") == 6)
     writer = Writer()
     writer.start()
@@ -185,6 +188,7 @@ def upgrade(deployment: Deployment, old: Path) -> None:
 def main() -> None:
     if len(sys.argv) != 2:
         sys.exit(__doc__)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     old = Path(sys.argv[1]).resolve()
     directory = Path(tempfile.mkdtemp(prefix="vedette-upgrade-"))
     print(f"Logs are in {directory}", flush=True)
