@@ -4,6 +4,7 @@ Needs root, bubblewrap, iproute2, and the image $IMAGE (vedette) in buildah's st
 into a private network and mount namespace, so nothing can reach or outlive it.
 """
 import atexit
+import contextlib
 import ctypes
 import functools
 import json
@@ -14,7 +15,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from support import WAIT_SECONDS_MAX, Result, attempt, checked, children, run
+from support import DIE_WITH_TEST, WAIT_SECONDS_MAX, Result, attempt, checked, children, run
 
 GATEWAY = "10.88.0.1"
 CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
@@ -74,8 +75,10 @@ class Container:
         self.log = engine().new_volume() / "log"
         self.process: subprocess.Popen[bytes] | None = None
         root = engine().root
-        self.prefix: list[object] = ["ip", "netns", "exec", address, "bwrap", "--die-with-parent", "--unshare-pid", "--as-pid-1",
-                                     "--clearenv", "--proc", "/proc", "--dev", "/dev", "--perms", "1777", "--tmpfs", "/tmp"]
+        # A process loses its parent-death signal when it changes user. So bwrap, which stays root, is PID 1 of an outer namespace.
+        self.prefix: list[object] = [*DIE_WITH_TEST, "ip", "netns", "exec", address, "unshare", "--pid", "--kill-child", "--mount-proc",
+                                     "bwrap", "--unshare-pid", "--as-pid-1", "--clearenv", "--proc", "/proc", "--dev", "/dev",
+                                     "--perms", "1777", "--tmpfs", "/tmp"]
         for entry in root.iterdir():
             if entry.is_symlink():
                 self.prefix += ["--symlink", entry.readlink(), f"/{entry.name}"]
@@ -112,14 +115,20 @@ class Container:
     def is_running(self) -> bool:
         return self.process is not None and self.process.poll() is None
 
+    def _first_process(self) -> list[int]:
+        """Returns the host's PID of the container's PID 1, or nothing before its start and after its exit."""
+        assert self.process
+        return [first for bwrap in children(self.process.pid) for first in children(bwrap)]
+
     def pid(self) -> int:
-        assert self.process and self.is_running(), self.log.read_text(errors="replace")
-        return children(self.process.pid)[0]
+        assert self.is_running(), self.log.read_text(errors="replace")
+        return self._first_process()[0]
 
     def stop(self, how: signal.Signals = signal.SIGTERM) -> int:
         """Signals the container's first process, and returns its exit status."""
         assert self.process
         if self.is_running():
-            for first in children(self.process.pid):
-                os.kill(first, how)
+            for first in self._first_process() or [self.process.pid]:
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(first, how)
         return self.process.wait(WAIT_SECONDS_MAX)

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from containers import GATEWAY, Container, engine
-from support import attempt, run, wait_until
+from support import DIE_WITH_TEST, attempt, run, wait_until
 
 Json = dict[str, Any]
 API_PORT = 6443
@@ -43,7 +43,7 @@ def control_plane() -> Path:
 
     def start(*command: str) -> subprocess.Popen[bytes]:
         with open(home / f"{command[0]}.log", "w") as log:
-            process = subprocess.Popen(command, stdout=log, stderr=log, cwd=home, start_new_session=True)
+            process = subprocess.Popen([*DIE_WITH_TEST, *command], stdout=log, stderr=log, cwd=home, start_new_session=True)
         atexit.register(process.wait)
         atexit.register(process.kill)
         return process

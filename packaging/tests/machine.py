@@ -37,7 +37,8 @@ class Machine:
         root = debian()
         self.log = open(ROOT / "target/packages/nspawn.log", "w")
         self.process = subprocess.Popen(
-            ["systemd-nspawn", "--quiet", "--boot", "--private-network", "--register=no", "--keep-unit", "--console=passive",
+            ["setpriv", "--pdeathsig=TERM",  # SIGTERM shuts the machine down.
+             "systemd-nspawn", "--quiet", "--boot", "--private-network", "--register=no", "--keep-unit", "--console=passive",
              f"--machine=vedette-test-{os.getpid()}", f"--directory={root}", "--volatile=overlay", *binds],
             stdin=subprocess.DEVNULL, stdout=self.log, stderr=self.log)
         self.init = 0

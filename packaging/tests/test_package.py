@@ -24,9 +24,7 @@ class PackageTest(unittest.TestCase):
 
         wait_until("the cache is being built", lambda: machine.attempt("pgrep -u vedette-cache java").returncode == 0)
         self.assertEqual("19", run("ps -o ni= -p $(systemctl show --value -p MainPID vedette-caches)"))
-        # On a busy test machine, the build would otherwise get no CPU.
-        run("renice -n 0 -p $(ps -L -o lwp= -u vedette-cache) || true")
-        wait_until("the cache is built", lambda: run("ls /var/cache/vedette/wanted") == "")
+        wait_until("the cache is built", lambda: run("ls /var/cache/vedette/wanted") == "", seconds_max=600)
         self.assertEqual("server.aot", run("cd /var/cache/vedette; ls *.aot"))
         self.assertNotEqual(0, machine.attempt("runuser -u vedette -- touch /var/cache/vedette/server.aot").returncode)
         used = int(run("du -scB1 /usr/lib/vedette /usr/share/{,doc/}vedette /var/cache/vedette | tail -n 1 | cut -f 1"))
