@@ -55,7 +55,7 @@ final class ReplyFormat {
         return String.join("\n", lines);
     }
 
-    private static boolean isAggregate(Response reply) {
+    static boolean isAggregate(Response reply) {
         return switch (reply.type()) {
             case MULTI, PUSH, ATTRIBUTE -> true;
             default -> false;

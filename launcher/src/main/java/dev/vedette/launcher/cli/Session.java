@@ -84,6 +84,9 @@ final class Session {
         Response reply;
         try {
             reply = call(used, command);
+        } catch (Connection.WrongArityException refused) {
+            print((raw ? "" : "(error) ") + refused.getMessage());
+            return false;
         } catch (IOException lost) {
             disconnect();
             if (name.equals("shutdown")) {
@@ -92,7 +95,7 @@ final class Session {
             throw lost;
         }
         boolean failed = Connection.isError(reply);
-        if (reply != null || !SUBSCRIBING.contains(name)) {
+        if (reply != null || !Connection.isPubSub(name)) {
             print(reply, raw || isText(command, reply));
         }
         if (!failed
@@ -101,7 +104,11 @@ final class Session {
                 && String.valueOf(reply).equals("OK")) {
             database = command.get(1);
         }
-        if (!failed && (SUBSCRIBING.contains(name) || name.equals("monitor"))) {
+        if (!failed && name.equals("reset")) {
+            database = "0";
+        }
+        boolean streams = SUBSCRIBING.contains(name) || name.equals("monitor");
+        if (streams && !failed && !String.valueOf(reply).equals("QUEUED")) {
             throw new IOException(used.endpoint() + ": " + used.awaitEnd());
         }
         return !failed;
@@ -134,7 +141,11 @@ final class Session {
     }
 
     private void print(@Nullable Response reply, boolean bare) {
-        out.writeBytes(ByteText.bytes((bare ? ReplyFormat.raw(reply) : ReplyFormat.typed(reply)) + "\n"));
+        print(bare ? ReplyFormat.raw(reply) : ReplyFormat.typed(reply));
+    }
+
+    private void print(String line) {
+        out.writeBytes(ByteText.bytes(line + "\n"));
         // The reader of a pipe may have exited, which would otherwise leave a subscriber running for ever.
         if (out.checkError() && connection != null) {
             connection.close();

@@ -1,9 +1,12 @@
 package dev.vedette.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
@@ -103,6 +106,36 @@ class CliIT {
     }
 
     @Test
+    void refusedCommandsLeaveTheConnectionUsable() throws IOException {
+        int port = servers.start(Maker.REDIS, "user ann on >pw +@all ~* resetchannels")
+                .port();
+        Program.Result result = cli("-p", port, "--no-raw").input("""
+                auth ann pw
+                subscribe news
+                unsubscribe
+                multi
+                set k v
+                GET
+                exec
+                acl whoami
+                """).run();
+        assertEquals(1, result.status(), result.output());
+        assertLinesMatch(
+                List.of(
+                        "OK",
+                        ".error. NOPERM .*",
+                        "1) \"unsubscribe\"",
+                        "2) (nil)",
+                        "3) (integer) 0",
+                        "OK",
+                        "QUEUED",
+                        "(error) ERR wrong number of arguments for 'get' command",
+                        ".error. EXECABORT .*",
+                        "\"ann\""),
+                result.output().lines().toList());
+    }
+
+    @Test
     void connectsOverTlsAndAUnixSocket() throws Exception {
         Certificates certificates =
                 Certificates.in(Files.createDirectory(scratch.resolve("tls"))).issue("node");
@@ -141,6 +174,57 @@ class CliIT {
                 assertEquals(1, subscriber.awaitExit());
             }
         }
+    }
+
+    @Test
+    void thePromptSurvivesErrorsAndALostConnection() throws IOException {
+        int port = servers.start(Maker.REDIS).port();
+        // script(1) provides the terminal.
+        String screen = Program.of("script", "-qec", "\"$VEDETTE\" cli -p " + port, "/dev/null")
+                .env("VEDETTE", Checkout.file("bin/vedette").toString())
+                .env("SHELL", "/bin/sh")
+                .input("""
+                        select 2
+                        set k "unbalanced
+                        set k kept
+                        incr k
+                        client kill type normal skipme no
+                        ping
+                        get k
+                        quit
+                        """)
+                .output();
+        String prompt = "127.0.0.1:" + port + "[2]> ";
+        for (String text : List.of("unbalanced quotes", prompt + "(error) ERR value is not", "> \"kept\"")) {
+            assertTrue(screen.contains(text), screen);
+        }
+    }
+
+    @Test
+    void followsMovedAndAskOnlyOnRequest() throws IOException {
+        String busPort = Integer.toString(Ports.reserve());
+        int owner = servers.start(Maker.REDIS, "cluster-enabled yes", "cluster-port " + busPort)
+                .port();
+        int other = servers.start(Maker.REDIS, "cluster-enabled yes", "cluster-port " + Ports.reserve())
+                .port();
+        TestClient.text(owner, "CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+        TestClient.text(other, "CLUSTER", "MEET", "127.0.0.1", Integer.toString(owner), busPort);
+        String otherId = TestClient.text(other, "CLUSTER", "MYID");
+        for (int port : List.of(owner, other)) {
+            Eventually.match(
+                    "the cluster is up",
+                    () -> TestClient.text(port, "CLUSTER", "INFO") + TestClient.text(port, "CLUSTER", "NODES"),
+                    state -> state.contains("cluster_state:ok") && state.contains(otherId));
+        }
+        expect(1, "MOVED", cli("-p", other, "set", "{k}1", "moved"));
+        expect(0, "OK", cli("-p", other, "-c", "set", "{k}1", "moved"));
+        assertEquals("moved", TestClient.text(owner, "GET", "{k}1"));
+
+        String slot = TestClient.text(owner, "CLUSTER", "KEYSLOT", "k");
+        TestClient.text(other, "CLUSTER", "SETSLOT", slot, "IMPORTING", TestClient.text(owner, "CLUSTER", "MYID"));
+        TestClient.text(owner, "CLUSTER", "SETSLOT", slot, "MIGRATING", otherId);
+        expect(0, "OK\nmoved\nasked\n", cli("-p", owner, "-c").input("set {k}2 asked\nget {k}1\nget {k}2\n"));
+        assertEquals(List.of("{k}2"), TestClient.list(other, "CLUSTER", "GETKEYSINSLOT", slot, "9"));
     }
 
     @Test
