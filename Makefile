@@ -116,7 +116,7 @@ clean: ## Delete the build output.
 format: ## Format all Java sources.
 	$(MVN) spotless:apply
 
-bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write the results page; 30 min.
+bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write the results page; 35 min.
 	bench/run summary --publish $(ARGS)
 
 bench-%: ## Run one benchmark, such as bench-quick, with ARGS. `bench/run --help` lists them.

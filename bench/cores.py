@@ -28,8 +28,6 @@ BACKLOG = 400
 SUBSCRIBERS = 1000
 MESSAGE = b"x" * 100
 LARGE_BYTES = 1 << 20
-OWNER_MICROS_AIM = 0.8
-PUBLISH_RATIO_AIM = 0.3
 PUBLISH = "PUBLISH 100 B to 1,000"
 
 Figures = collections.namedtuple("Figures", "rate owner others")
@@ -174,14 +172,6 @@ def allowed(figures, cores):
     return 1e6 / max(figures.owner, figures.others / (default_threads(cores) - 1))
 
 
-def aims(results):
-    for case, (threaded, _, peer, *_) in results.items():
-        if case.endswith("clients"):
-            yield case + ": owner, µs", threaded.owner, OWNER_MICROS_AIM
-        elif case == PUBLISH:
-            yield case + ": owner / the peer's main thread", threaded.owner / peer.owner, PUBLISH_RATIO_AIM
-
-
 def page(names, results, short):
     return "\n\n".join([
         "# Multiple cores",
@@ -191,8 +181,6 @@ def page(names, results, short):
         "## Measured", METHOD,
         table(["request", "server", "requests/s", "owner, µs", "others, µs"],
               [[case, name, figures.rate or None, *figures[1:]] for case, found in results.items() for name, figures in zip(names, found)]),
-        table(["metric", "measured", "target: at most", "met"],
-              [[what, found, aim, "yes" if found <= aim else "**no**"] for what, found, aim in aims(results)]),
         "## Projected requests per second", RECKONING,
         table(["request", "one thread", *("%d cores" % cores for cores in PLANNED_CORES)],
               [[case, *(float("%.2g" % rate) for rate in

@@ -362,7 +362,7 @@ class Writer(threading.Thread):
         return missing
 
     def longest_pause_ms(self, since):
-        times = [at for at in self.times if at >= since]
+        times = [since] + [at for at in self.times if at >= since]  # the pause may start at once
         return max((b - a for a, b in zip(times, times[1:])), default=NEVER) * 1000
 
 

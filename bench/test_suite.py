@@ -29,7 +29,7 @@ def metrics_of(case: str) -> list[str]:
 def tied_run(*terms: str, versions: dict[str, str] = VERSIONS) -> Results:
     """Returns publishable results in which every figure is 100."""
     run = Results("abc123", True, True, "2030-01-01", "2 x CPU", "Java 25", versions, "quick", 1, True)
-    for case in select(session.QUICK_CASES, terms) if terms else session.QUICK_CASES:
+    for case in select(session.ALL_CASES, terms) if terms else session.ALL_CASES:
         section = case.partition("/")[0]
         run.methods[section], run.seconds[section] = f"The method of {section}.", 1
         for server in versions:
@@ -48,7 +48,7 @@ class SelectionTest(unittest.TestCase):
         self.assertEqual(["workloads/scripts/counter/p1", "workloads/scripts/job-queue/p1"], select(session.ALL_CASES, ["scripts/p1"]))
 
     def test_cases_keep_their_order_and_occur_once(self) -> None:
-        self.assertEqual(["memory/5m", "failover/kill", "failover/planned"], select(session.ALL_CASES, ["failover", "kill", "5m"]))
+        self.assertEqual(["memory/5m", "failover/kill"], select(session.ALL_CASES, ["failover/kill", "kill", "5m"]))
 
     def test_a_term_without_a_match_is_an_error(self) -> None:
         for term in ["replica", "p1/replicas", ""]:
@@ -120,7 +120,7 @@ class AggregationTest(unittest.TestCase):
 
     def test_results_survive_their_file(self) -> None:
         run = tied_run()
-        run.add(failovers.KILL, "kill", OURS, {failovers.REJOIN: math.inf})
+        run.add(failovers.RESTART, "restart", OURS, {failovers.REJOIN: math.inf})
         with tempfile.TemporaryDirectory() as directory:
             path = Path(directory, "new", "results.json")
             run.save(path)
@@ -162,11 +162,11 @@ class PageTest(unittest.TestCase):
         run = tied_run()
         change(run, "workloads/always/p1", RATE, "Redis 8.8", 150)
         change(run, "memory/1m", footprint.RESIDENT, "Valkey 9.1", 50)
-        change(run, failovers.KILL, failovers.REJOIN, OURS, None)
+        change(run, failovers.RESTART, failovers.REJOIN, OURS, None)
         change(run, "commands/get/p1", RATE, OURS, 300)
         change(run, "latency/bgsave", tails.P99, OURS, 10)
         change(run, failovers.PLANNED, failovers.LOST, OURS, 0)
-        self.assertEqual([(failovers.KILL, "Valkey 9.1"), ("memory/1m", "Valkey 9.1"), ("workloads/always/p1", "Redis 8.8")],
+        self.assertEqual([(failovers.RESTART, "Valkey 9.1"), ("memory/1m", "Valkey 9.1"), ("workloads/always/p1", "Redis 8.8")],
                          [(row.case, peer) for row, peer in page.losses(run)])
         self.assertRegex(page.summary(run), r"workloads/always/p1 +\| requests/s +\| +100 \| +150 \(Redis 8.8\)")
         json.dumps(page.chart_specs(run), allow_nan=False)

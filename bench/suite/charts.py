@@ -16,15 +16,15 @@ LabelledRows = Sequence[tuple[str, Row]]
 NPM_PACKAGES = ["vega@6.2.0", "vega-lite@6.3.1"]
 NPM_PREFIX = HOME / "target/bench/charts"
 RENDERER = NPM_PREFIX / "node_modules/.bin/vl2svg"
+LABEL_PIXELS = 320
 # From the Okabe-Ito palette, which colour-blind readers can distinguish. Vedette has the first.
 COLOURS = ["#0072b2", "#e69f00", "#999999", "#009e73", "#cc79a7"]
 
 
-def grouped(title: str, values: list[Spec], servers: Sequence[str], shown: Sequence[str], layers: list[Spec]) -> Spec:
+def grouped(title: str, values: list[Spec], servers: Sequence[str], shown: Sequence[str], layers: list[Spec], bottom: int = 8) -> Spec:
     """Returns a chart with one group of horizontal bars per label, and one bar per shown server."""
     colours = [COLOURS[servers.index(server) % len(COLOURS)] for server in shown]
-    bar, *rest = layers
-    bar["encoding"]["color"] = {"field": "server", "scale": {"domain": list(shown), "range": colours}}
+    layers[0]["encoding"]["color"] = {"field": "server", "scale": {"domain": list(shown), "range": colours}}
     position = {"y": {"field": "label", "type": "nominal", "sort": list(dict.fromkeys(value["label"] for value in values)), "title": None,
                       "scale": {"paddingInner": 0.25}},
                 "yOffset": {"field": "server", "type": "nominal", "sort": list(shown)}}
@@ -32,13 +32,13 @@ def grouped(title: str, values: list[Spec], servers: Sequence[str], shown: Seque
         if layer["mark"]["type"] != "rule":
             layer["encoding"] |= position
     return {
-        "title": title, "data": {"values": values}, "layer": [bar, *rest], "width": 400, "height": {"step": 13, "for": "offset"},
-        "background": "white", "padding": 12,
+        "title": title, "data": {"values": values}, "layer": layers, "width": 400, "height": {"step": 13, "for": "offset"},
+        # Without a browser, Vega overestimates the width of text, so the margins are fixed.
+        "background": "white", "autosize": "none", "padding": {"left": LABEL_PIXELS, "top": 66, "right": 16, "bottom": bottom},
         "config": {"font": "Helvetica, Arial, sans-serif", "view": {"stroke": None}, "text": {"fontSize": 11},
-                   "title": {"anchor": "start", "fontSize": 14, "offset": 10},
-                   "legend": {"orient": "top", "title": None, "labelFontSize": 12},
-                   "axisY": {"labelLimit": 0, "labelFontSize": 12, "labelPadding": 10, "ticks": False, "domain": False,
-                             "minExtent": 300, "maxExtent": 300}},
+                   "title": {"anchor": "start", "frame": "group", "dx": 12 - LABEL_PIXELS, "fontSize": 14, "offset": 10},
+                   "legend": {"orient": "top", "offset": 10, "title": None, "labelFontSize": 12},
+                   "axisY": {"labelLimit": 0, "labelFontSize": 12, "labelPadding": 10, "ticks": False, "domain": False}},
     }
 
 
@@ -53,7 +53,7 @@ def ratio_chart(title: str, rows: LabelledRows, peers: Sequence[str]) -> Spec:
     return grouped(title, values, [OURS, *peers], peers, [
         {"mark": {"type": "bar"}, "encoding": {"x": {"field": "ratio", **x}, "x2": {"datum": 1}}},
         {"mark": {"type": "text", "align": "left", "dx": 4}, "encoding": {"x": {"field": "end", **x}, "text": {"field": "text"}}},
-        {"mark": {"type": "rule"}, "data": {"values": [{"level": 1}]}, "encoding": {"x": {"field": "level", **x}}}])
+        {"mark": {"type": "rule"}, "data": {"values": [{"level": 1}]}, "encoding": {"x": {"field": "level", **x}}}], bottom=44)
 
 
 def value_chart(title: str, rows: LabelledRows, servers: Sequence[str]) -> Spec:

@@ -28,8 +28,8 @@ Measures Vedette beside its peers, by default Valkey 9.1 and Redis 8.8. `bench/r
 options. `make bench-BENCHMARK ARGS="..."` is equivalent. Durations are for two cores.
 
 The suite: memory, commands, workloads, latency and failover, beside all peers in one run
-  quick             Three short rounds; under 10 min. --only selects sections or cases
-  summary           Five longer rounds and more cases; 30 min. --publish also writes the results page
+  quick             The headline cases in three short rounds; under 10 min. --all takes 13 min; --only selects cases
+  summary           All cases in five longer rounds; 35 min. --publish also writes the results page
   page FILE...      Write the results page and the README's figures from the JSON results of one commit
 
 Detailed benchmarks, which run once per peer
@@ -52,8 +52,9 @@ def run_suite(plan: Plan, arguments: Sequence[str]) -> None:
     peers.add_argument("--no-peer", action="store_true", help="measure Vedette alone, for profiling")
     parser.add_argument("--only", action="append", default=[], metavar="CASES",
                         help="parts of case names, separated by commas: workloads, scripts, replicas/p1, commands/incr; repeatable")
+    parser.add_argument("--all", action="store_true", help="all cases instead of the headline ones; implied by summary and --publish")
     parser.add_argument("--list", action="store_true", help="print the selected cases and exit")
-    parser.add_argument("--rounds", type=int, help=f"default: {plan.rounds}, and {plan.slow_rounds} for memory and failover")
+    parser.add_argument("--rounds", type=int, help=f"default: {plan.rounds}, and {plan.failover_rounds} for failover; memory has one")
     parser.add_argument("--scale", type=positive, default=1, help="multiplies keys, requests and durations; 0.01 is a smoke test")
     parser.add_argument("--no-warm-up", action="store_true", help="skip Vedette's JIT warm-up, for a smoke test")
     parser.add_argument("--output", type=Path, metavar="FILE", help="the JSON results; default: a new file in target/bench")
@@ -64,8 +65,8 @@ def run_suite(plan: Plan, arguments: Sequence[str]) -> None:
     if options.rounds is not None and options.rounds < 1:
         parser.error("--rounds must be at least 1")
     plan = replace(plan, scale=options.scale, warm_up=not options.no_warm_up, rounds=options.rounds or plan.rounds,
-                   slow_rounds=options.rounds or plan.slow_rounds)
-    cases = session.ALL_CASES if plan.extra_cases else session.QUICK_CASES
+                   failover_rounds=options.rounds or plan.failover_rounds)
+    cases = session.ALL_CASES if options.all or options.publish or plan.name == SUMMARY.name else session.HEADLINE_CASES
     try:
         cases = select(session.ALL_CASES, ",".join(options.only).split(",")) if options.only else cases
     except ValueError as problem:

@@ -11,9 +11,10 @@ from .tables import number, section_table, table
 TITLES = {"commands": "Ten commands", "workloads": "Application workloads", "latency": "Latency during snapshots",
           "memory": "Resident memory", "failover": "Failover"}
 # The metrics that can appear in the list of losses.
-COMPARED = {RATE, footprint.RESIDENT, tails.P99, *failovers.METRICS[failovers.KILL], *failovers.METRICS[failovers.PLANNED]}
+COMPARED = {RATE, footprint.RESIDENT, tails.P99, *(metric for metrics in failovers.METRICS.values() for metric in metrics)}
 LOSS_FACTOR = 1.05
 LOSSES_SHOWN = 10
+SCALE = "(lower is better; each group has its own scale)"
 README_BEGIN, README_END = "<!-- Headline figures: begin -->", "<!-- Headline figures: end -->"
 
 
@@ -67,17 +68,17 @@ def chart_specs(results: Results) -> dict[str, charts.Spec]:
 
     names = list(results.versions)
     means = [(row.title.replace("Mean of 10", "Ten commands"), row) for row in command_means(results, RATE)]
+    rates = sorted(means + titled("workloads", RATE), key=lambda pair: pair[1].depth)
     times = [(label, required(results, case, metric)) for label, case, metric in [
         ("kill -9 to the first write on the new master", failovers.KILL, failovers.FIRST_WRITE),
         ("Detection to the switch", failovers.KILL, failovers.SWITCH),
-        ("Restart without a dump to synchronized replica", failovers.KILL, failovers.REJOIN),
+        ("Restart without a dump to synchronized replica", failovers.RESTART, failovers.REJOIN),
         ("Planned failover: longest gap between writes", failovers.PLANNED, failovers.GAP)]]
     return {
-        "throughput.svg": charts.ratio_chart("Throughput relative to each peer (higher is better)", means + titled("workloads", RATE),
-                                             results.peers),
-        "latency.svg": charts.value_chart("p99 latency in ms (lower is better)", titled("latency", tails.P99), names),
-        "memory.svg": charts.value_chart("Resident memory in MB (lower is better)", titled("memory", footprint.RESIDENT), names),
-        "failover.svg": charts.value_chart("Failover times in ms (lower is better)", times, names),
+        "throughput.svg": charts.ratio_chart("Vedette's throughput relative to each peer (above 1 is faster)", rates, results.peers),
+        "latency.svg": charts.value_chart(f"p99 latency in ms {SCALE}", titled("latency", tails.P99), names),
+        "memory.svg": charts.value_chart(f"Resident memory in MB {SCALE}", titled("memory", footprint.RESIDENT), names),
+        "failover.svg": charts.value_chart(f"Failover times in ms {SCALE}", times, names),
     }
 
 
@@ -104,7 +105,8 @@ def summary(results: Results) -> str:
         "## Failover",
         "![Failover times of each server](charts/failover.svg)",
         paragraph(f"With three sentinels and `down-after-milliseconds {failovers.DOWN_AFTER_MS}`. Acknowledged writes lost in a planned"
-                  f" failover: {listed([f'{number(lost.median(name))} with {name}' for name in results.versions])}."),
+                  f" failover: {listed([f'{number(lost.median(name))} with {name}' for name in results.versions])}. That is a plain"
+                  " `SENTINEL FAILOVER`; Valkey's `COORDINATED` option was not measured."),
         "## Where Vedette is behind",
         losses_text(results)]) + "\n"
 

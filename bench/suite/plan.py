@@ -10,11 +10,10 @@ T = TypeVar("T")
 class Plan:
     name: str
     rounds: int
-    slow_rounds: int  # for memory and failover, where each round needs new processes
+    failover_rounds: int
     request_share: float  # of a case's full number of requests
     snapshot_keys: int
     latency_seconds: float
-    extra_cases: bool
     scale: float = 1
     warm_up: bool = True
 
@@ -26,8 +25,8 @@ class Plan:
         return self.scaled(full * self.request_share, 100 * pipeline + 500)
 
 
-QUICK = Plan("quick", rounds=3, slow_rounds=1, request_share=0.2, snapshot_keys=1_000_000, latency_seconds=2, extra_cases=False)
-SUMMARY = Plan("summary", rounds=5, slow_rounds=3, request_share=0.4, snapshot_keys=4_000_000, latency_seconds=5, extra_cases=True)
+QUICK = Plan("quick", rounds=3, failover_rounds=1, request_share=0.2, snapshot_keys=1_000_000, latency_seconds=2)
+SUMMARY = Plan("summary", rounds=5, failover_rounds=3, request_share=0.4, snapshot_keys=4_000_000, latency_seconds=3)
 
 
 def matches(term: str, case: str) -> bool:
@@ -40,7 +39,7 @@ def select(cases: Sequence[str], terms: Sequence[str]) -> list[str]:
     """Returns the cases that match any term, in their original order. Raises ValueError if a term matches no case."""
     for term in terms:
         if not any(matches(term, case) for case in cases):
-            raise ValueError(f"no case matches '{term}'; --list prints the cases")
+            raise ValueError(f"no case matches '{term}'; --all --list prints the cases")
     return [case for case in cases if any(matches(term, case) for term in terms)]
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from . import charts, checkout, page
 from .programs import HOME, OURS
 from .results import Results
-from .session import QUICK_CASES
+from .session import ALL_CASES
 
 
 def merge(runs: Sequence[Results]) -> Results:
@@ -25,7 +25,7 @@ def refusals(runs: Sequence[Results]) -> list[str]:
     """Returns the reasons why these runs cannot make the results page."""
     merged = merge(runs)
     commits = sorted({run.commit for run in runs})
-    missing = [case for case in QUICK_CASES if all(row.case != case for row in merged.rows)]
+    missing = [case for case in ALL_CASES if all(row.case != case for row in merged.rows)]
     checks = {
         "a run measured a tree with uncommitted changes": not all(run.clean for run in runs),
         f"the runs measured different commits: {', '.join(commits)}": len(commits) > 1,

@@ -21,6 +21,11 @@ class Row:
     metric: str
     samples: dict[str, list[float | None]] = field(default_factory=dict)
 
+    @property
+    def depth(self) -> int:
+        """The pipeline depth of a throughput case."""
+        return int(self.case.rpartition("/p")[2])
+
     def median(self, server: str) -> float:
         return statistics.median(math.inf if sample is None else sample for sample in self.samples[server])
 
@@ -86,7 +91,7 @@ def load(path: Path) -> Results:
 
 def mean(rows: Sequence[Row], title: str) -> Row:
     """Returns a row with the geometric mean of each server's medians. Its ratios are the geometric means of the rows' ratios."""
-    return Row("mean", title, rows[0].metric,
+    return Row(f"mean/p{rows[0].depth}", title, rows[0].metric,
                {server: [statistics.geometric_mean(row.median(server) for row in rows)] for server in rows[0].samples})
 
 
@@ -95,7 +100,7 @@ def pipeline_means(rows: Iterable[Row]) -> list[Row]:
     groups: dict[tuple[int, str], list[Row]] = {}
     for row in rows:
         if row.metric in (RATE, CPU):
-            groups.setdefault((int(row.case.rpartition("/p")[2]), row.metric), []).append(row)
+            groups.setdefault((row.depth, row.metric), []).append(row)
     return [mean(group, f"Mean of {len(group)}, {pipelining(depth)}")
             for (depth, _), group in sorted(groups.items(), key=lambda item: item[0][0]) if len(group) > 1]
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 import report
 
 from . import checkout, commands, failovers, footprint, tails, workloads
-from .plan import Plan
+from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
 from .results import Results
@@ -32,7 +32,9 @@ SECTIONS = {
     "failover": Section(failovers.method, failovers.measure, list(failovers.CASES)),
 }
 ALL_CASES = [case for section in SECTIONS.values() for case in section.cases]
-QUICK_CASES = [case for case in ALL_CASES if case not in workloads.EXTRA_CASES + tails.EXTRA_CASES]
+# These fit into ten minutes on two cores.
+HEADLINE_CASES = select(ALL_CASES, ["memory", "commands", "replicas/p1", "always", "job-queue/p1", "bgsave", "aof-rewrite", "full-sync",
+                                    "kill"])
 
 
 def servers_needed(cases: Sequence[str]) -> int:

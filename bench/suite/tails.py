@@ -16,7 +16,6 @@ REWRITE = "latency/aof-rewrite"
 SYNC_KEYS = 1_000_000
 CASES = {"latency/steady": "Steady load", "latency/bgsave": "During BGSAVE", REWRITE: "During an AOF rewrite",
          FULL_SYNC: "During a full sync"}
-EXTRA_CASES = ["latency/steady"]
 MEASUREMENTS = {"latency/steady": latency.measure, "latency/bgsave": latency.saving, REWRITE: aof.rewriting}
 
 

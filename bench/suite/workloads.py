@@ -61,7 +61,6 @@ WORKLOADS = {
     "set-ex": Workload("SET EX of 200 bytes", ("SET", KEY, "x" * 200, "EX", "600"), "string"),
 }
 CASES = {f"workloads/{name}/p{depth}": (workload, depth) for name, workload in WORKLOADS.items() for depth in workload.requests}
-EXTRA_CASES = [case for case in CASES if "/everysec/" in case]
 
 
 def method(plan: Plan) -> str:
@@ -128,6 +127,8 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
                 stack.enter_context(configured(workload, group, keys))
                 run(workload, group, 16, plan.requests(max(workload.requests.values()), 16), keys)
             for case, depth in depths.items():
+                for group in groups:
+                    run(workload, group, depth, plan.requests(workload.requests[depth] // 2, depth), keys)
                 for group in turns(groups, plan.rounds):
                     metrics = run(workload, group, depth, plan.requests(workload.requests[depth], depth), keys)
                     results.add(case, f"{workload.title}, {pipelining(depth)}", group[0].name, metrics)
