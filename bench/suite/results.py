@@ -84,7 +84,8 @@ class Results:
 def load(path: Path) -> Results:
     try:
         fields = json.loads(path.read_text(encoding="utf-8"))
-        return Results(**{**fields, "rows": [Row(**row) for row in fields["rows"]]})
+        fields["rows"] = [Row(**row) for row in fields["rows"]]
+        return Results(**fields)
     except (OSError, ValueError, TypeError, KeyError) as problem:
         raise SystemExit(f"{path} is not a results file of `bench/run quick` or `bench/run summary`: {problem}")
 

@@ -1,5 +1,5 @@
 """Client latency at a fixed request rate, while the server takes a snapshot."""
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 import aof
 import latency
@@ -16,7 +16,8 @@ REWRITE = "latency/aof-rewrite"
 SYNC_KEYS = 1_000_000
 CASES = {"latency/steady": "Steady load", "latency/bgsave": "During BGSAVE", REWRITE: "During an AOF rewrite",
          FULL_SYNC: "During a full sync"}
-MEASUREMENTS = {"latency/steady": latency.measure, "latency/bgsave": latency.saving, REWRITE: aof.rewriting}
+MEASUREMENTS: dict[str, Callable[..., dict[str, float]]] = {
+    "latency/steady": latency.measure, "latency/bgsave": latency.saving, REWRITE: aof.rewriting}
 
 
 def method(plan: Plan) -> str:
