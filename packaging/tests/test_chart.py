@@ -8,12 +8,15 @@ from pathlib import Path
 
 from containers import engine
 from kubernetes import Namespace, make_certificate
-from support import ROOT, attempt, run, wait_until
+from support import DIE_WITH_TEST, ROOT, attempt, run, wait_until
 
 CHART = ROOT / "packaging/helm/vedette"
 MANIFESTS = ROOT / "packaging/kubernetes"
 MODES = ["standalone", "sentinel", "quorum", "cluster"]
-QUICK = {"PASSWORD_GRACE_SECONDS": "20"}
+QUICK = {"PASSWORD_GRACE_SECONDS": "15"}
+CONSOLE = "vedette-console-0"
+POD_TLS = ["--tls", "--cacert", "/tls/ca.crt", "--cert", "/tls/tls.crt", "--key", "/tls/tls.key"]
+KEYS = "abcdefghijklmnopqrstuvwxyz"
 
 
 class ChartRenderingTest(unittest.TestCase):
@@ -72,6 +75,33 @@ class ChartRunningTest(unittest.TestCase):
         values += ",auth.existingSecret=login,server.config=warm-up no" + (",tls.enabled=true,tls.existingSecret=tls" if self.tls else "")
         return ["helm", "upgrade", "--install", "vedette", str(CHART), f"--namespace={self.space.name}", f"--set={values}"]
 
+    @contextlib.contextmanager
+    def installing(self, values, *options):
+        """Runs Helm during the block, which must start the job that Helm waits for."""
+        helm = subprocess.Popen([*DIE_WITH_TEST, *self.helm(values), *options], stdout=subprocess.DEVNULL)
+        self.addCleanup(helm.kill)
+        yield
+        self.assertEqual(0, helm.wait(60))
+
+    @contextlib.contextmanager
+    def changing_password(self):
+        """Changes the Secret, runs the block, and waits for the end of the rotation."""
+        old, self.password = self.password, "the new one"
+        self.set_password(self.password)
+        for pod in self.space.pods.values():
+            pod.refresh_volumes()
+        yield
+        nodes = [name for name, pod in self.space.pods.items() if "sidecar" in pod.containers]
+        wait_until("only the new password is accepted", lambda: all(
+            self.cli(pod, "ping") == "PONG" and "WRONGPASS" in self.cli(pod, "auth", old) for pod in nodes))
+
+    def in_pod(self, pod, *command):
+        """Runs a cluster client in a pod, where the announced host names resolve."""
+        return self.space.pods[pod].main.run("env", f"REDISCLI_AUTH={self.password}", "redis-cli", "-c", *POD_TLS, *command)
+
+    def masters(self, pods):
+        return [pod for pod in pods if self.cli(pod, "role").startswith("master")]
+
     def cli(self, pod, *command):
         return attempt("env", f"REDISCLI_AUTH={self.password}", "redis-cli", *self.tls, "-h", self.space.pods[pod].address,
                        "-p", 26379 if "sentinel" in pod else 6379, *command).stdout.strip()
@@ -89,6 +119,16 @@ class ChartRunningTest(unittest.TestCase):
                     and self.cli(pod, "sentinel", "replicas", "mymaster").count("flags\nslave\n") == 2)
         wait_until("the sentinels see all nodes", lambda: all(knows_all(f"vedette-sentinel-{i}") for i in range(3)))
 
+    def await_cluster(self, servers, replicas):
+        wait_until("the cluster is up", lambda: all("cluster_state:ok" in self.cli(pod, "cluster", "info") for pod in servers))
+        wait_until("the replicas are in sync", lambda: sum("master_link_status:up" in self.cli(pod, "info") for pod in servers) == replicas)
+
+    def await_console(self, nodes):
+        def shown():
+            return [line for line in self.metrics(CONSOLE, 8080).splitlines() if line.startswith("redis_up{")]
+        wait_until(f"the console reaches {nodes} nodes", lambda: sum(line.endswith(" 1.0") for line in shown()) >= nodes)
+        self.assertEqual(nodes, len(shown()), shown())
+
     def metrics(self, pod, port):
         return attempt("curl", "-s", f"http://{self.space.pods[pod].address}:{port}/metrics").stdout
 
@@ -103,7 +143,7 @@ class ChartRunningTest(unittest.TestCase):
             space.start_pods(2, QUICK)
             self.assertEqual("OK", self.cli(self.await_master(), "set", "kept", "yes"))
             self.assertIn("vedette_jvm_heap_max_bytes", self.metrics("vedette-0", 9121))
-            wait_until("the console shows the server", lambda: "redis_db_keys" in self.metrics("vedette-console-0", 8080))
+            wait_until("the console shows the server", lambda: "redis_db_keys" in self.metrics(CONSOLE, 8080))
             self.assertTrue(all(pod.is_alive() for pod in space.pods.values()))
             space.delete_pod("vedette-0", graceful=True)
             space.start_pods(2, QUICK)
@@ -111,31 +151,29 @@ class ChartRunningTest(unittest.TestCase):
 
     def test_sentinel_with_tls_and_a_changed_password(self):
         with self.namespace("sentinel", tls=True) as space:
-            command = self.helm("mode=sentinel,console.enabled=false,sentinel.downAfterMilliseconds=10000")
+            command = self.helm("mode=sentinel,sentinel.downAfterMilliseconds=10000")
             run(*command)
             generated = space.get("secret", "vedette-cluster")["data"]
-            space.start_pods(6, QUICK)
+            space.start_pods(7, QUICK)
             self.assertEqual("vedette-0", self.await_master())
             self.await_sentinels()
+            self.await_console(6)
 
-            old, self.password = self.password, "the new one"
-            self.set_password(self.password)
-            run(*command)
-            self.assertEqual(generated, space.get("secret", "vedette-cluster")["data"])
-            for pod in space.pods.values():
-                pod.refresh_volumes()
-            space.delete_pod("vedette-sentinel-2", graceful=True)
-            space.start_pods(6, QUICK)
-            wait_until("only the new password is accepted", lambda: all(
-                self.cli(pod, "ping") == "PONG" and "WRONGPASS" in self.cli(pod, "auth", old) for pod in space.pods))
+            with self.changing_password():
+                run(*command)
+                self.assertEqual(generated, space.get("secret", "vedette-cluster")["data"])
+                self.assertFalse(space.pods[CONSOLE].is_alive(), "the kubelet must restart the console")
+                space.delete_pod(CONSOLE, graceful=True)
+                space.delete_pod("vedette-sentinel-2", graceful=True)
+                space.start_pods(7, QUICK)
             self.await_sentinels()
+            self.await_console(6)
             self.assertEqual("vedette-0", self.await_master())
 
             self.assertEqual("OK", self.cli("vedette-0", "set", "kept", "yes"))
             space.delete_pod("vedette-0", graceful=True)
-            roles = [self.cli(f"vedette-{i}", "role").split()[0] for i in (1, 2)]
-            self.assertIn("master", roles, "the failover must finish before the pod stops")
-            space.start_pods(6, QUICK)
+            self.assertEqual(1, len(self.masters(["vedette-1", "vedette-2"])), "the failover must finish before the pod stops")
+            space.start_pods(7, QUICK)
             self.assertEqual("yes", self.cli(self.await_master(other_than="vedette-0"), "get", "kept"))
 
     def test_quorum(self):
@@ -143,6 +181,8 @@ class ChartRunningTest(unittest.TestCase):
             run(*self.helm("mode=quorum,console.enabled=false"))
             space.start_pods(6, QUICK)
             master = self.await_master()
+            with self.changing_password():
+                pass
             for graceful in (True, False):
                 self.await_sentinels()
                 wait_until("all servers are in sync", lambda: "quorum_in_sync_count:3" in self.cli(master, "info", "replication"))
@@ -154,30 +194,48 @@ class ChartRunningTest(unittest.TestCase):
                 space.kubectl("delete", "pod", previous)
                 space.start_pods(6, QUICK)
 
-    def test_cluster(self):
-        with self.namespace("cluster") as space:
-            # Helm waits for the job that creates the cluster.
-            helm = subprocess.Popen(self.helm("mode=cluster,console.enabled=false,cluster.shards=2") + ["--timeout=10m"],
-                                    stdout=subprocess.DEVNULL)
-            self.addCleanup(helm.kill)
-            space.start_pods(5, QUICK)
-            self.assertEqual(0, helm.wait(60))
+    def test_cluster_with_tls(self):
+        with self.namespace("cluster", tls=True) as space:
+            with self.installing("mode=cluster,cluster.shards=2"):
+                space.start_pods(6, QUICK)
             servers = [f"vedette-{i}" for i in range(4)]
-            wait_until("the cluster is up", lambda: all("cluster_state:ok" in self.cli(pod, "cluster", "info") for pod in servers))
-            wait_until("the replicas are in sync", lambda: sum("master_link_status:up" in self.cli(pod, "info") for pod in servers) == 2)
-            client = ["env", f"REDISCLI_AUTH={self.password}", "redis-cli", "-c"]
-            for key in "abcd":
-                self.assertEqual("OK", space.pods["vedette-0"].main.run(*client, "set", key, key))
+            self.await_cluster(servers, replicas=2)
+            self.await_console(4)
+            for key in KEYS:
+                self.assertEqual("OK", self.in_pod("vedette-0", "set", key, key))
 
-            master = next(pod for pod in servers if self.cli(pod, "role").startswith("master"))
+            with self.changing_password():
+                pass
+            master = self.masters(servers)[0]
             space.delete_pod(master, graceful=True)
-            self.assertEqual(2, sum(self.cli(pod, "role").startswith("master") for pod in servers if pod != master))
+            self.assertEqual(2, len(self.masters(set(servers) - {master})), "the failover must finish before the pod stops")
 
             # Every server returns at another address.
             for pod in list(space.pods):
                 space.delete_pod(pod, graceful=False)
-            space.start_pods(4, QUICK)
-            wait_until("the cluster is up again", lambda: all("cluster_state:ok" in self.cli(pod, "cluster", "info") for pod in servers))
-            wait_until("the former master replicates", lambda: "master_link_status:up" in self.cli(master, "info"))
-            for key in "abcd":
-                self.assertEqual(key, space.pods[master].main.run(*client, "get", key))
+            space.start_pods(5, QUICK)
+            self.await_cluster(servers, replicas=2)
+
+            with self.installing("mode=cluster,cluster.shards=3"):
+                space.start_pods(8, QUICK)
+            space.pods["vedette-0"].main.run("vedette", "cluster", "add-shard", "--password-file", "/secrets/password", *POD_TLS,
+                                             *(f"vedette-{i}.vedette.cluster.svc:6379" for i in (0, 4, 5)))
+            self.await_cluster(servers + ["vedette-4", "vedette-5"], replicas=3)
+            self.assertNotEqual("0", self.cli("vedette-4", "dbsize"))
+            self.assertEqual(list(KEYS), [self.in_pod(master, "get", key) for key in KEYS])
+
+    def test_cluster_with_a_write_quorum(self):
+        with self.namespace("cluster-quorum") as space:
+            # With --wait, Helm runs the job only once the servers are ready.
+            with self.installing("mode=cluster,console.enabled=false,cluster.shards=1,cluster.replicasPerShard=2,cluster.writeQuorum=true",
+                                 "--wait"):
+                space.start_pods(3, QUICK)
+                space.start_pods(4, QUICK)
+            servers = [f"vedette-{i}" for i in range(3)]
+            master = self.masters(servers)[0]
+            wait_until("all servers are in sync", lambda: "quorum_in_sync_count:3" in self.cli(master, "info", "replication"))
+            self.assertEqual("OK", self.cli(master, "set", "kept", "yes"))
+            space.delete_pod(master, graceful=True)
+            successor, = self.masters(set(servers) - {master})
+            wait_until("the new master accepts writes", lambda: self.cli(successor, "incr", "n").isdigit())
+            self.assertEqual("yes", self.cli(successor, "get", "kept"))

@@ -40,6 +40,8 @@ start_replicated() {
 start_cluster_node() {
   # With IP addresses in the map, the nodes would not find one another after all of them have moved.
   lines+=("cluster-enabled yes" "cluster-announce-ip $NAME" "cluster-announce-hostname $NAME" "cluster-preferred-endpoint-type hostname")
+  # The node's name on the event bus. If it differed from the one in the map, the console would list the node twice.
+  lines+=("replica-announce-ip $NAME")
   start_server "$@"
 }
 
