@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -34,12 +35,16 @@ public final class Links {
 
     private static final int CONNECT_TIMEOUT_MS = 15_000;
 
+    /** A refused subscription is retried after this time. Each retry costs a connection, and possibly a TLS handshake. */
+    private static final int RESUBSCRIBE_MS = 1000;
+
     /** A connection that is opening or open. */
     private static final class Attempt {
         private @Nullable Connection connection;
         private boolean abandoned;
     }
 
+    private final Vertx vertx;
     private final NetClient client;
     private final @Nullable Encryption encryption;
     private final Credentials credentials;
@@ -66,6 +71,7 @@ public final class Links {
         NetClientOptions options =
                 new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS).setTcpNoDelay(true);
         bindSourceAddress.ifPresent(options::setLocalAddress);
+        this.vertx = vertx;
         this.client = vertx.createNetClient(options);
         this.encryption = encryption;
         this.credentials = credentials;
@@ -105,8 +111,12 @@ public final class Links {
                         events.accept(at -> new Event.LinkUp(at, link, channel));
                     }
                 })
-                .onFailure(failure ->
-                        lost(link, channel, attempt, String.valueOf(failure.getMessage()), isRefusal(failure)));
+                .onFailure(failure -> lost(
+                        link,
+                        channel,
+                        attempt,
+                        Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
+                        isRefusal(failure)));
     }
 
     /** Returns true for "connection refused", and false for a timeout or an unreachable host. */
@@ -302,7 +312,7 @@ public final class Links {
         }
         if (reply instanceof Reply.Error error) {
             // SUBSCRIBE failed, so the connection is useless.
-            connection.fail(error.value());
+            vertx.setTimer(RESUBSCRIBE_MS, timer -> connection.fail(error.value()));
             return;
         }
         List<Reply> parts = reply.elements();
