@@ -6,6 +6,7 @@ import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.node.Installation;
 import dev.vedette.launcher.node.Signals;
+import dev.vedette.topology.ClusterMap;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,6 @@ public final class DemoCommand implements Callable<Integer> {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
     private static final int SHARDS_MAX = 100;
-    private static final int VOTERS_MIN = 3;
     private static final int PORT_MAX = 65_535;
 
     @Option(
@@ -191,7 +191,7 @@ public final class DemoCommand implements Callable<Integer> {
         int servers = Math.max(1, mode.shards()) * (perMaster + 1);
         require(!quorum || perMaster > 0, "--quorum needs at least one replica.");
         require(
-                !quorum || (mode.isCluster() ? servers : sentinelCount) >= VOTERS_MIN,
+                !quorum || (mode.isCluster() ? servers : sentinelCount) >= ClusterMap.MIN_VOTERS,
                 "--quorum needs at least three sentinels, or three servers with --shards.");
         if (!mode.isCluster()) {
             return group;

@@ -3,8 +3,6 @@ package dev.vedette.launcher.shards;
 import dev.vedette.launcher.backup.AccessOptions;
 import dev.vedette.launcher.backup.ToolException;
 import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.MapJson;
-import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +18,6 @@ import picocli.CommandLine.Parameters;
         name = "create",
         description = "Forms a cluster from empty servers, with each shard's nodes on different hosts where possible.")
 final class CreateCommand extends ClusterTool {
-
-    private static final int VOTERS_MIN = 3;
 
     @Parameters(
             paramLabel = "HOST:PORT",
@@ -75,17 +71,14 @@ final class CreateCommand extends ClusterTool {
         for (Placement.Group shard : shards) {
             formation.awaitReady(shard.master(), shard.replicas());
         }
-        nodes.await(
-                () -> hasAllVoters(nodes, shards.getFirst().master()) ? null : "the cluster is still adding voters");
+        nodes.await(() -> nodes.map(shards.getFirst().master())
+                        .filter(map -> !map.hasAllVoters())
+                        .isPresent()
+                ? "the cluster is still adding voters"
+                : null);
         out.println("Created a cluster of " + Table.count(shards.size(), "shard") + " on "
                 + Table.count(addresses.size(), "node") + ".");
         return 0;
-    }
-
-    /** Redis and Valkey have no map and no voters, so there is nothing to wait for. */
-    private static boolean hasAllVoters(Nodes nodes, Address asked) throws ToolException {
-        return !(nodes.send(asked, "CONTROL", "MAP") instanceof Reply.Bulk map)
-                || MapJson.read(String.valueOf(map.text()), ClusterMap.class).hasAllVoters();
     }
 
     private static void print(List<Placement.Group> shards, int nodeCount, PrintWriter out) {
@@ -98,7 +91,7 @@ final class CreateCommand extends ClusterTool {
         }
         table.print(out);
         Formation.warnOfSharedHosts(shards.stream().map(Placement.Group::nodes).toList(), out);
-        if (nodeCount < VOTERS_MIN) {
+        if (nodeCount < ClusterMap.MIN_VOTERS) {
             out.println("Warning: a cluster of fewer than three nodes cannot fail over.");
         }
     }

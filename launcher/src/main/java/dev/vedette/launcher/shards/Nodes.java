@@ -5,6 +5,8 @@ import dev.vedette.launcher.backup.AccessOptions;
 import dev.vedette.launcher.backup.Connector;
 import dev.vedette.launcher.backup.ServerConnection;
 import dev.vedette.launcher.backup.ToolException;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapJson;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +124,13 @@ final class Nodes implements AutoCloseable {
 
     boolean isClusterUp(Address node) throws ToolException {
         return text(node, "CLUSTER", "INFO").contains("cluster_state:ok");
+    }
+
+    /** Returns the node's map. Redis and Valkey have none. */
+    Optional<ClusterMap> map(Address node) throws ToolException {
+        return send(node, "CONTROL", "MAP") instanceof Reply.Bulk map
+                ? Optional.of(MapJson.read(String.valueOf(map.text()), ClusterMap.class))
+                : Optional.empty();
     }
 
     /** Returns the cluster as this node sees it. */

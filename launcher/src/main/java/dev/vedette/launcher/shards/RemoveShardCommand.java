@@ -1,10 +1,7 @@
 package dev.vedette.launcher.shards;
 
 import dev.vedette.launcher.backup.ToolException;
-import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.MapJson;
 import dev.vedette.topology.SlotSet;
-import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,9 +83,7 @@ final class RemoveShardCommand extends ClusterTool {
     }
 
     private static boolean isVoter(Nodes nodes, Address asked, Member node) throws ToolException {
-        return nodes.send(asked, "CONTROL", "MAP") instanceof Reply.Bulk map
-                && MapJson.read(String.valueOf(map.text()), ClusterMap.class)
-                        .voters()
-                        .contains(node.address().host() + ":" + node.clusterPort());
+        String voter = node.address().host() + ":" + node.clusterPort();
+        return nodes.map(asked).filter(map -> map.voters().contains(voter)).isPresent();
     }
 }

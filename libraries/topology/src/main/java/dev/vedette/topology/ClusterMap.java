@@ -29,6 +29,9 @@ public record ClusterMap(
         List<Migration> migrations,
         List<String> voters) {
 
+    /** The fewest voters that can lose one and keep a majority. */
+    public static final int MIN_VOTERS = 3;
+
     /** A group that is founded again starts at the next multiple of this, which the lost group cannot have reached. */
     public static final long VERSIONS_PER_GENERATION = 1_000_000_000_000L;
 
@@ -129,12 +132,12 @@ public record ClusterMap(
 
     /** Returns the number of voters that a cluster of this size should have. */
     public int wantedVoters() {
-        return nodes.size() >= 5 ? 5 : nodes.size() >= 3 ? 3 : 1;
+        return nodes.size() >= 5 ? 5 : nodes.size() >= MIN_VOTERS ? MIN_VOTERS : 1;
     }
 
     /** Returns false while a new cluster is still adding voters. Losing one node can then cost it its majority. */
     public boolean hasAllVoters() {
-        return nodes.size() < 3 || voters.size() >= wantedVoters();
+        return nodes.size() < MIN_VOTERS || voters.size() >= wantedVoters();
     }
 
     /** Returns true for the last map of a replication group that has left quorum mode. */

@@ -1,14 +1,19 @@
 package dev.vedette.topology;
 
 /**
- * The address that a data node announces.
+ * The address and flags that a data node announces.
  *
  * @param port the plaintext port, or 0
  * @param tlsPort the TLS port, or 0
  * @param clusterPort the port of the node's voter in cluster mode, or 0
  * @param hostname the host name announced to cluster clients, or empty
+ * @param noFailover the node's {@code cluster-replica-no-failover}, for display in CLUSTER NODES
  */
-public record Endpoint(String host, int port, int tlsPort, int clusterPort, String hostname) {
+public record Endpoint(String host, int port, int tlsPort, int clusterPort, String hostname, boolean noFailover) {
+
+    public Endpoint(String host, int port, int tlsPort, int clusterPort, String hostname) {
+        this(host, port, tlsPort, clusterPort, hostname, false);
+    }
 
     public static Endpoint of(String host, int port) {
         return new Endpoint(host, port, 0, 0, "");

@@ -2,6 +2,7 @@ package dev.vedette.sentinel.cluster;
 
 import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -13,11 +14,19 @@ import java.util.concurrent.ThreadLocalRandom;
  * One CLUSTER MEET. It repeats until both nodes list each other, and replies only then, so that the client's next MEET
  * finds a member instead of founding a second cluster. If the other node is unreachable, it replies OK as Redis does, and
  * keeps trying for {@code cluster-node-timeout}.
+ *
+ * <p>The reply also waits until the cluster has all the voters for its new size. A cluster that a tool has just created
+ * therefore survives the loss of any node.
  */
 final class Meeting {
 
     private static final long REPLY_IF_UNREACHABLE_MS = 1_000;
-    private static final long TIMEOUT_MS = 50_000;
+    private static final long TIMEOUT_MS = 40_000;
+
+    /** Bounds the wait for voters, because a member that is down cannot become one. */
+    private static final long VOTERS_TIMEOUT_MS = 10_000;
+
+    private static final long VOTERS_CHECK_MS = 20;
 
     private final ClusterNode node;
     private final Peers peers;
@@ -48,7 +57,7 @@ final class Meeting {
         Introduction.of(address, peers, node).compose(this::met).onComplete(result -> {
             long elapsedMs = Timing.nowMs() - startedMs;
             if (result.succeeded() && result.result()) {
-                reply.tryComplete("OK");
+                replyWhenVotersAreAdded(Timing.nowMs() + VOTERS_TIMEOUT_MS);
                 return;
             }
             if (result.failed()) {
@@ -73,6 +82,18 @@ final class Meeting {
                 node.context().owner().setTimer(delayMs, id -> attempt());
             }
         });
+    }
+
+    private void replyWhenVotersAreAdded(long deadlineMs) {
+        ClusterMap map = node.map();
+        if (map == null
+                || map.hasAllVoters()
+                || map.nodes().values().stream().anyMatch(Node::failed)
+                || Timing.nowMs() > deadlineMs) {
+            reply.tryComplete("OK");
+        } else {
+            node.context().owner().setTimer(VOTERS_CHECK_MS, id -> replyWhenVotersAreAdded(deadlineMs));
+        }
     }
 
     private void fail() {

@@ -36,8 +36,6 @@ record FoundingRules(
         @Nullable NodeReport master,
         List<NodeReport> replicas) {
 
-    static final int MIN_VOTERS = 3;
-
     boolean isWanted() {
         return master != null && master.wantedQuorum().enabled();
     }
@@ -62,8 +60,9 @@ record FoundingRules(
             return "a server or a sentinel already belongs to a group";
         }
         long able = candidates().count();
-        if (self.voterId().isEmpty() || able < MIN_VOTERS) {
-            return "it needs " + MIN_VOTERS + " sentinels that support quorum mode, and " + able + " are reachable";
+        if (self.voterId().isEmpty() || able < ClusterMap.MIN_VOTERS) {
+            return "it needs " + ClusterMap.MIN_VOTERS + " sentinels that support quorum mode, and " + able
+                    + " are reachable";
         }
         long ready = everyone()
                 .filter(peer -> peer.accepted() == null && peer.master().equals(self.master()))

@@ -113,7 +113,7 @@ final class GroupStatus {
         if (!unreachable.isEmpty()) {
             return "Start the sentinel at " + unreachable.getFirst() + ", or remove it with SENTINEL QUORUM FORGET";
         }
-        return voters < FoundingRules.MIN_VOTERS ? "The group cannot afford to lose a voter. Start more sentinels" : "";
+        return voters < ClusterMap.MIN_VOTERS ? "The group cannot afford to lose a voter. Start more sentinels" : "";
     }
 
     private static @Nullable String refusal(QuorumGroup group, Address address) {

@@ -204,10 +204,6 @@ public final class ClusterState {
         return config.getBool("cluster-allow-pubsubshard-when-down");
     }
 
-    public boolean refusesFailover() {
-        return config.getBool("cluster-replica-no-failover");
-    }
-
     // ------------------------------------------------------------------ addresses
 
     /** Returns the node's address. This node's own follows its directives at once, ahead of the map. */

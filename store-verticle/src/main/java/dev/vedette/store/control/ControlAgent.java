@@ -135,7 +135,8 @@ public final class ControlAgent {
                 "cluster-announce-hostname",
                 "cluster-announce-port",
                 "cluster-announce-tls-port",
-                "cluster-announce-bus-port");
+                "cluster-announce-bus-port",
+                "cluster-replica-no-failover");
         config.onChange(
                 changed -> {
                     if (map() != null) {

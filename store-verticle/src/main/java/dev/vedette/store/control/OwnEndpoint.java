@@ -48,7 +48,8 @@ final class OwnEndpoint {
                     announced("cluster-announce-port", port),
                     announced("cluster-announce-tls-port", tlsPort),
                     announced("cluster-announce-bus-port", announced("cluster-port", base + CLUSTER_PORT_OFFSET)),
-                    config.getString("cluster-announce-hostname"));
+                    config.getString("cluster-announce-hostname"),
+                    config.getBool("cluster-replica-no-failover"));
         }
         boolean tls = config.getBool("tls-replication") && tlsPort != 0;
         return new Endpoint(

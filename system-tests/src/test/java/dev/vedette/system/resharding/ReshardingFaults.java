@@ -54,6 +54,7 @@ class ReshardingFaults {
             Node killed = victim.equals("source") ? source : target;
             try (RunningProgram tool = cluster.tool(
                             "rebalance", "--weight", address(source) + "=0", "--batch", 16384, source)
+                    .in(directory)
                     .start()) {
                 Eventually.match(
                         "the target's replica has hidden keys",

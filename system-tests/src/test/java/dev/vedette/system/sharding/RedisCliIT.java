@@ -99,7 +99,7 @@ class RedisCliIT {
                     "OK", TestClient.text(from.port(), "MIGRATE", "127.0.0.1", "" + to.port(), key(i), "0", "60000"));
         }
         redisCli("fix", address(from));
-        assertFalse(check(from).contains("open"));
+        assertFalse(check(from).contains("[WARNING]"));
         Node withMostKeys = moved > 5 ? to : from;
         assertEquals("10", TestClient.text(withMostKeys.port(), "CLUSTER", "COUNTKEYSINSLOT", SLOT));
     }

@@ -66,7 +66,7 @@ final class TopologyReplies {
         }
         line.append(isSelf(node) ? " myself," : " ").append(master ? "master" : "slave");
         line.append(hasFailed(node) ? ",fail" : "");
-        line.append(isSelf(node) && state.refusesFailover() ? ",nofailover" : "");
+        line.append(endpoint.noFailover() ? ",nofailover" : "");
         line.append(' ').append(master ? "-" : shard.leader().nodeId());
         line.append(" 0 ").append(isSelf(node) || hasFailed(node) ? 0 : state.lastContactMillis());
         line.append(' ').append(shard.epoch()).append(hasFailed(node) ? " disconnected" : " connected");
