@@ -1,6 +1,5 @@
 package dev.vedette.store;
 
-import dev.vedette.bus.local.ToReplication;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.change.ChangeStream;
@@ -41,7 +40,7 @@ import dev.vedette.store.role.ReplicaLocalExpiry;
 import dev.vedette.store.role.ReplicasFirst;
 import dev.vedette.store.role.ReplicationOutbox;
 import dev.vedette.store.role.ReplicationReports;
-import dev.vedette.store.role.ReplicationSettings;
+import dev.vedette.store.role.ReplicationSettingsFeed;
 import dev.vedette.store.role.Roles;
 import dev.vedette.store.snapshot.DumpLoader;
 import dev.vedette.store.snapshot.ReplicationPoint;
@@ -90,6 +89,7 @@ public final class StoreServer {
     public final MasterConnection master;
 
     public final ReplicasFirst replicasFirst;
+    final ReplicationSettingsFeed settingsFeed;
     public final Roles roles;
     public final ReplicaLocalExpiry localExpiry;
     /** Applies the replication verticle's reports. */
@@ -171,13 +171,7 @@ public final class StoreServer {
         replicasFirst = new ReplicasFirst(dataset, records, environment::later);
         dataset.gate.addReader(replicasFirst);
         dataset.appendOnly.progress.onProgress(replicasFirst::diskMoved);
-        config.onChange(
-                changed -> {
-                    records.tell(new ToReplication.ConfigChanged(
-                            ReplicationSettings.of(changed, environment.encryptionOfReplication())));
-                    return null;
-                },
-                ReplicationSettings.DIRECTIVES.toArray(String[]::new));
+        settingsFeed = new ReplicationSettingsFeed(config, records, environment::encryptionOfReplication);
         MasterConnection fromMaster = new MasterConnection(
                 instance, dataset, clients.registry, stats, dispatcher, records, environment::abort);
         ProcessPauseGuard pauseGuard = new ProcessPauseGuard(replication, clients.pauses, clock, log);

@@ -22,7 +22,6 @@ import dev.vedette.store.connection.RelayLinks;
 import dev.vedette.store.connection.ServerConnections;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.heap.CompactionPolicy;
-import dev.vedette.store.role.ReplicationSettings;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.sync.ReplicationInbox;
 import dev.vedette.store.thread.NestedIteration;
@@ -115,8 +114,9 @@ public final class StoreVerticle extends VerticleBase {
         }
         made.memory.outOfMemory = process::outOfMemory;
         server = made;
-        sendEncryption(made, encrypting);
-        encrypting.onReplaced(() -> sendEncryption(made, encrypting));
+        // The replication verticle was deployed before the TLS settings were loaded.
+        made.settingsFeed.start(made.instance.clock);
+        encrypting.onReplaced(made.settingsFeed::send);
         CompactionPolicy garbage = CompactionPolicy.ofProcess();
         ReplicationInbox inbox = made.newInbox(garbage::collect, context);
         consumer = vertx.eventBus().localConsumer(node.store(), message -> inbox.take(message));
@@ -150,11 +150,6 @@ public final class StoreVerticle extends VerticleBase {
                 }
             });
         });
-    }
-
-    /** Sends the TLS settings to the replication verticle, which was deployed before they were loaded. */
-    private void sendEncryption(StoreServer made, CurrentEncryption encrypting) {
-        made.outbox.tell(new ToReplication.ConfigChanged(ReplicationSettings.of(config, encrypting.ofReplication())));
     }
 
     private void later(Runnable task) {

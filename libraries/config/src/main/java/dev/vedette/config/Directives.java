@@ -276,7 +276,7 @@ public final class Directives {
             optionalText("replica-announce-ip").alias("slave-announce-ip"),
             integer("replica-announce-port", 0, 0, 65535).alias("slave-announce-port"),
             yesNo("repl-diskless-sync", true),
-            integer("repl-diskless-sync-delay", 5, 0, INT_MAX),
+            integer("repl-diskless-sync-delay", 5, 0, INT_MAX, VOLATILE),
             integer("repl-diskless-sync-max-replicas", 0, 0, INT_MAX),
             choice(
                     "repl-diskless-load",

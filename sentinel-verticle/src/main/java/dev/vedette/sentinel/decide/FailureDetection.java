@@ -2,6 +2,7 @@ package dev.vedette.sentinel.decide;
 
 import static dev.vedette.sentinel.decide.Moment.NEVER;
 
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,6 +159,14 @@ final class FailureDetection {
      * @param all true to query every sentinel, even if its last reply is recent
      */
     static Master ask(StepContext t, Master before, boolean all) {
+        return ask(
+                t,
+                before,
+                sentinel -> all
+                        || t.at.since(Math.max(sentinel.answeredMs(), sentinel.askedMs())) >= t.rules.askPeriodMs());
+    }
+
+    private static Master ask(StepContext t, Master before, Predicate<KnownSentinel> due) {
         Master master = before;
         boolean seekingVotes = master.quorum() == null && seekingVotes(master.failover());
         boolean asking = master.node().health().down() || seekingVotes;
@@ -171,8 +180,7 @@ final class FailureDetection {
             if (!asking || peer == null || !peer.link().connected()) {
                 continue;
             }
-            long lastMs = Math.max(sentinel.answeredMs(), sentinel.askedMs());
-            if (all || t.at.since(lastMs) >= t.rules.askPeriodMs()) {
+            if (due.test(sentinel)) {
                 t.act(new Effect.AskMasterDown(
                         peer.linkId(),
                         master.name(),
@@ -239,6 +247,10 @@ final class FailureDetection {
             }
         }
         t.act(new Effect.AnswerMasterDown(event.requestId(), down, leader, leaderEpoch));
+        if (master != null && down && candidate == null && !master.down().down()) {
+            // The sender now considers the master down too, so an earlier negative reply is probably out of date.
+            t.put(ask(t, master, sentinel -> !sentinel.masterDown()));
+        }
     }
 
     /** Returns true if the configured master is healthy enough for replicas to be pointed to it. */

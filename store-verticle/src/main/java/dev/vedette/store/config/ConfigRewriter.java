@@ -141,8 +141,9 @@ public final class ConfigRewriter {
     private void rewriteDirective(Directive directive, ServerConfig config) {
         List<RewriteLine> wanted =
                 directive.syntax().rewrite(directive.name(), config.valueOf(directive), directive.defaultValue());
-        // If omitted, io-threads depends on the CPU count, so an explicit 1 must be kept even though it is the default.
-        boolean kept = directive.name().equals("io-threads") && config.isGiven("io-threads");
+        // Omitting one of these directives differs from setting it to its default value.
+        boolean kept = List.of("io-threads", "repl-diskless-sync-delay").contains(directive.name())
+                && config.isGiven(directive.name());
         for (RewriteLine line : wanted) {
             put(directive.name(), kept ? new RewriteLine(line.text(), true) : line);
         }

@@ -220,7 +220,7 @@ public final class ServerConfig {
         return percentiles;
     }
 
-    /** Returns whether the configuration or the command line sets the directive, even to its default value. */
+    /** Returns whether the configuration, the command line or CONFIG SET has set the directive, even to its default value. */
     public boolean isGiven(String name) {
         return given.contains(directive(name));
     }
@@ -357,7 +357,14 @@ public final class ServerConfig {
                 changed.add(directive);
             }
         }
-        return apply(changed, before);
+        Set<Directive> newlyGiven = new HashSet<>(before.keySet());
+        newlyGiven.removeAll(given);
+        given.addAll(newlyGiven);
+        String error = apply(changed, before);
+        if (error != null) {
+            given.removeAll(newlyGiven);
+        }
+        return error;
     }
 
     private @Nullable String refusal(List<String> pairs, boolean local, boolean loading) {

@@ -37,6 +37,14 @@ public final class ReplicationSettings {
             "tls-port",
             "tls-replication");
 
+    /**
+     * Unless it is set, repl-diskless-sync-delay applies only for this long after the start. Replicas then connect together,
+     * and sentinels need the time to notice a master that has lost its data before its replicas copy it.
+     */
+    public static final long STARTING_MILLIS = 5000;
+
+    private static final String SYNC_DELAY = "repl-diskless-sync-delay";
+
     private static final long DEFAULT_SIZE = 1024 * 1024;
     private static final long DEFAULT_MAX = 64 * 1024 * 1024;
     /** The backlog may grow to at most an eighth of the heap. */
@@ -54,12 +62,18 @@ public final class ReplicationSettings {
         return config.getBool("tls-replication") && encrypted != 0 ? encrypted : config.getInt("port");
     }
 
+    /** Returns the settings of a server that is starting. */
+    public static ReplicationConfig of(ServerConfig config, @Nullable Encryption encryption) {
+        return of(config, encryption, true);
+    }
+
     /**
      * Returns the current settings.
      *
      * @param encryption TLS for the connection to the master, or null
+     * @param starting true during the first {@link #STARTING_MILLIS}
      */
-    public static ReplicationConfig of(ServerConfig config, @Nullable Encryption encryption) {
+    public static ReplicationConfig of(ServerConfig config, @Nullable Encryption encryption, boolean starting) {
         OutputLimit limit = config.outputLimits().replica();
         return new ReplicationConfig(
                 announcedPort(config),
@@ -76,7 +90,7 @@ public final class ReplicationSettings {
                 config.getInt("repl-timeout"),
                 config.getInt("repl-ping-replica-period"),
                 config.getBool("repl-diskless-sync"),
-                config.getInt("repl-diskless-sync-delay"),
+                starting || config.isGiven(SYNC_DELAY) ? config.getInt(SYNC_DELAY) : 0,
                 config.getInt("repl-diskless-sync-max-replicas"),
                 config.getString("repl-diskless-load"),
                 config.getBool("replica-refuse-empty-master"),

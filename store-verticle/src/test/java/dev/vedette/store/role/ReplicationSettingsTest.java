@@ -1,13 +1,31 @@
 package dev.vedette.store.role;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.vedette.store.config.ServerConfig;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ReplicationSettingsTest {
 
     private static final long MIB = 1024 * 1024;
     private static final long HEAP = 4096 * MIB;
+
+    @Test
+    void theSyncDelayAppliesAfterTheStartOnlyIfItIsSet(@TempDir Path directory) throws Exception {
+        ServerConfig config = ServerConfig.defaults(directory);
+        assertEquals(5, ReplicationSettings.of(config, null, true).disklessSyncDelaySeconds());
+        assertEquals(0, ReplicationSettings.of(config, null, false).disklessSyncDelaySeconds());
+
+        assertNull(config.set(List.of("repl-diskless-sync-delay", "5"), true, false));
+        assertEquals(5, ReplicationSettings.of(config, null, false).disklessSyncDelaySeconds());
+
+        ServerConfig fromFile = ServerConfig.of(directory, "repl-diskless-sync-delay 5");
+        assertEquals(5, ReplicationSettings.of(fromFile, null, false).disklessSyncDelaySeconds());
+    }
 
     @Test
     void theBacklogMayGrowUnlessItsSizeWasChosen() {
