@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,8 @@ public final class StoreVerticle extends VerticleBase {
     private @Nullable MessageConsumer<ToStore> consumer;
     private @Nullable Promise<Void> shutdownAsked;
     private boolean takingChanges;
-    private final Handler<Void> takeChanges = turn -> takeChanges();
+    private final Runnable takeChanges = this::takeChanges;
+    private final Handler<Void> endBatch = turn -> endBatch();
 
     /**
      * @param node the event-bus addresses of this node
@@ -196,7 +198,7 @@ public final class StoreVerticle extends VerticleBase {
         public void changed() {
             if (!takingChanges) {
                 takingChanges = true;
-                context.runOnContext(takeChanges);
+                context.runOnContext(endBatch);
             }
         }
 
@@ -265,6 +267,17 @@ public final class StoreVerticle extends VerticleBase {
             if (asked != null) {
                 asked.tryFail("errors trying to shut down the server, check the logs for more information");
             }
+        }
+    }
+
+    /** Takes the changes now, or after the delay of a group commit. Vert.x's own timers count in milliseconds. */
+    private void endBatch() {
+        long delayNanos = server().dataset.gate.groupCommit.delayNanos(System.nanoTime());
+        if (delayNanos == 0) {
+            takeChanges();
+        } else {
+            ContextInternal loop = (ContextInternal) context;
+            var _ = loop.nettyEventLoop().schedule(() -> loop.dispatch(takeChanges), delayNanos, TimeUnit.NANOSECONDS);
         }
     }
 

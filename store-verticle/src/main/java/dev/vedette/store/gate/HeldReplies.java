@@ -45,6 +45,7 @@ public final class HeldReplies {
     private final ReplyGate gate;
     private final Session client;
     private final Outlet outlet;
+    private final GroupCommit.Client pace = new GroupCommit.Client();
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(1);
     private long batchedBytes;
     private int pausingBatches;
@@ -143,6 +144,7 @@ public final class HeldReplies {
         if (!batches.isEmpty() && !registered) {
             registered = true;
             gate.hold(this);
+            gate.groupCommit.held(pace, System.nanoTime());
         }
         return false;
     }
@@ -151,6 +153,7 @@ public final class HeldReplies {
     boolean recheck() {
         boolean paused = pausesCommands();
         if (release()) {
+            pace.released(System.nanoTime());
             outlet.released();
             if (paused && !pausesCommands()) {
                 outlet.unpaused();

@@ -57,6 +57,8 @@ public final class ReplyGate {
         }
     }
 
+    public final GroupCommit groupCommit = new GroupCommit();
+
     private final ChangeStream changes;
     private final CommitRounds commits;
     private final List<Reader> readers = new ArrayList<>();
