@@ -62,12 +62,12 @@ def row(name: str, figures: list[float], verdict: bool) -> None:
 def start(stack: contextlib.ExitStack, warm_up: bool) -> list[servers.Server]:
     """Starts Vedette and the peer, each in standalone mode and then in cluster mode."""
     started = []
-    for launch, options in ((servers.vedette, () if warm_up else ("--warm-up", "no")), (servers.redis, ())):
+    for launch, options in ((servers.starting_vedette, () if warm_up else ("--warm-up", "no")), (servers.redis, ())):
         started.append(stack.enter_context(launch(options)))
         bus = ("--cluster-port", str(servers.free_port()))
         started.append(stack.enter_context(launch((*options, *CLUSTER_MODE, *bus))))
         own_all_slots(started[-1])
-    return started
+    return [server.warmed_up() for server in started]
 
 
 def main() -> None:

@@ -14,6 +14,7 @@ import multiprocessing
 import multiprocessing.connection
 import random
 import subprocess
+import sys
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
@@ -134,7 +135,8 @@ def sets(keys: int) -> Iterator[bytes]:
 def start(stack: contextlib.ExitStack, launch: Launch, keys: int) -> list[int]:
     """Starts three masters and returns their ports. The first has all slots and keys."""
     buses = [servers.free_port() for _ in range(3)]
-    ports = [stack.enter_context(launch(("--cluster-enabled", "yes", "--cluster-port", str(bus)))).port for bus in buses]
+    started = [stack.enter_context(launch(("--cluster-enabled", "yes", "--cluster-port", str(bus)))) for bus in buses]
+    ports = [server.warmed_up().port for server in started]
     nodes = [stack.enter_context(connect(port)) for port in ports]
     nodes[0].call("CLUSTER", "ADDSLOTSRANGE", 0, SLOTS - 1)
     for port, bus in zip(ports[1:], buses[1:]):
@@ -197,14 +199,20 @@ def main() -> None:
     options = parser.parse_args()
 
     def vedette(more: tuple[str, ...]) -> servers.Server:
-        return servers.vedette((*more, "--warm-up", "no") if options.no_warm_up else more)
+        return servers.starting_vedette((*more, "--warm-up", "no") if options.no_warm_up else more)
 
     cases: dict[str, tuple[Launch, Move]] = {
         "Vedette, atomic": (vedette, atomically), "peer, atomic": (servers.redis, atomically),
         "peer, `redis-cli --cluster reshard`": (servers.redis, key_by_key)}
     if options.reshard_vedette:
         cases["Vedette, `redis-cli --cluster reshard`"] = (vedette, key_by_key)
-    rounds = [[measure(*case, options.keys, options.rate) for case in cases.values()] for _ in range(options.rounds)]
+
+    def run(name: str) -> Result:
+        result = measure(*cases[name], options.keys, options.rate)
+        print(f"{name}: {result.seconds:.2f} s, longest pause {result.pause_millis:.0f} ms", file=sys.stderr, flush=True)
+        return result
+
+    rounds = [[run(name) for name in cases] for _ in range(options.rounds)]
     results = list(zip(*rounds))
 
     print(f"Half of {options.keys:,} keys with values of {VALUE_BYTES} bytes, under {options.rate:,} requests/s; median time"

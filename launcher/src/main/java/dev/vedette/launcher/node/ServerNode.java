@@ -209,8 +209,7 @@ public final class ServerNode {
 
     /** Starts publishing this node's status to the Hazelcast cluster. Call once, after {@link #start}. */
     public void joined(ClusterMember member) {
-        String name = NodeName.of(
-                config.getString("replica-announce-ip"), config.bindAddresses(), member.host(), announcedPort());
+        String name = NodeName.of(announcedHost(), config.bindAddresses(), member.host(), announcedPort());
         presence = ClusterPresence.begin(member.vertx(), name, client(), log);
         ClusterVoter running = voter;
         if (running != null) {
@@ -223,11 +222,7 @@ public final class ServerNode {
      * one node.
      */
     public String memberAttribute() {
-        if (config.getBool("cluster-enabled")) {
-            int port = config.getInt("cluster-announce-port");
-            return config.getString("cluster-announce-ip") + ":" + (port == 0 ? announcedPort() : port);
-        }
-        return config.getString("replica-announce-ip") + ":" + announcedPort();
+        return announcedHost() + ":" + announcedPort();
     }
 
     /** Returns the in-process client that the cluster and the console use to reach this node. */
@@ -235,8 +230,13 @@ public final class ServerNode {
         return new InProcessClient(store());
     }
 
+    private String announcedHost() {
+        return config.getString(config.getBool("cluster-enabled") ? "cluster-announce-ip" : "replica-announce-ip");
+    }
+
     private int announcedPort() {
-        int announced = ReplicationSettings.announcedPort(config);
+        int inCluster = config.getBool("cluster-enabled") ? config.getInt("cluster-announce-port") : 0;
+        int announced = inCluster != 0 ? inCluster : ReplicationSettings.announcedPort(config);
         return announced == 0 ? config.getInt("tls-port") : announced;
     }
 

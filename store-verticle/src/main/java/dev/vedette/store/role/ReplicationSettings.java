@@ -90,7 +90,7 @@ public final class ReplicationSettings {
                 config.getInt("repl-timeout"),
                 config.getInt("repl-ping-replica-period"),
                 config.getBool("repl-diskless-sync"),
-                starting || config.isGiven(SYNC_DELAY) ? config.getInt(SYNC_DELAY) : 0,
+                delaysSync(config, starting) ? config.getInt(SYNC_DELAY) : 0,
                 config.getInt("repl-diskless-sync-max-replicas"),
                 config.getString("repl-diskless-load"),
                 config.getBool("replica-refuse-empty-master"),
@@ -101,6 +101,14 @@ public final class ReplicationSettings {
                 directory(config),
                 config.getInt("databases"),
                 encryption);
+    }
+
+    /**
+     * Cluster mode keeps the delay: a master that has lost its last slot becomes a replica, and {@code redis-cli --cluster del-node}
+     * fails if it is loading already.
+     */
+    private static boolean delaysSync(ServerConfig config, boolean starting) {
+        return starting || config.isGiven(SYNC_DELAY) || config.getBool("cluster-enabled");
     }
 
     private static String directory(ServerConfig config) {

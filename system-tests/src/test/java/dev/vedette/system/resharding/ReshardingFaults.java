@@ -69,7 +69,7 @@ class ReshardingFaults {
                 assertEquals(0, tool.awaitExit(), tool.err());
             }
             killed.start();
-            killed.awaitServing();
+            awaitUp(cluster, nodes);
             for (Node node : nodes) {
                 boolean owner = node.equals(target) || node.equals(nodes.get(3));
                 Eventually.equal(node + " has all keys or none", owner ? KEYS : 0L, () -> cluster.keys(List.of(node)));
@@ -121,7 +121,11 @@ class ReshardingFaults {
             node.awaitExit();
             node.start();
         }
-        for (Node node : all) {
+        awaitUp(cluster, all);
+    }
+
+    private static void awaitUp(ManagedCluster cluster, List<Node> nodes) {
+        for (Node node : nodes) {
             Eventually.holds(
                     node + " serves",
                     () -> assertTrue(cluster.text(node, "CLUSTER", "INFO").contains("cluster_state:ok")));

@@ -117,7 +117,8 @@ public final class ClusterCommands {
                                 3,
                                 "Returns 0, because nodes exchange no failure reports.",
                                 (in, call) -> in.node.countFailureReports(call),
-                                ADMIN)
+                                ADMIN,
+                                LOADING)
                         .complexity("O(N) for N reports.")
                         .tips(VARIES),
                 query(
@@ -156,21 +157,28 @@ public final class ClusterCommands {
                 query("getkeysinslot", "3.0.0", 4, "Lists keys in a slot.", (in, call) -> in.slots.getKeys(call))
                         .complexity("O(N) for N keys requested.")
                         .tips(VARIES),
-                query("info", "3.0.0", 2, "Reports the cluster's state.", (in, call) -> in.node.info(call))
+                query("info", "3.0.0", 2, "Reports the cluster's state.", (in, call) -> in.node.info(call), LOADING)
                         .tips(VARIES),
-                query("keyslot", "3.0.0", 3, "Returns the hash slot of a key.", (in, call) -> in.slots.keySlot(call))
+                query(
+                                "keyslot",
+                                "3.0.0",
+                                3,
+                                "Returns the hash slot of a key.",
+                                (in, call) -> in.slots.keySlot(call),
+                                LOADING)
                         .complexity("O(N) for a key of N bytes."),
                 query(
                                 "links",
                                 "7.0.0",
                                 2,
                                 "Lists this node's pub/sub links to other nodes.",
-                                (in, call) -> in.node.links(call))
+                                (in, call) -> in.node.links(call),
+                                LOADING)
                         .complexity("O(N) for N nodes.")
                         .tips(VARIES),
                 mutation("meet", "3.0.0", -4, "Adds a node to the cluster.", (in, call) -> in.node.meet(call)),
-                query("myid", "3.0.0", 2, "Returns the node's ID.", (in, call) -> in.node.myId(call)),
-                query("nodes", "3.0.0", 2, "Lists all nodes.", (in, call) -> in.topology.nodes(call))
+                query("myid", "3.0.0", 2, "Returns the node's ID.", (in, call) -> in.node.myId(call), LOADING),
+                query("nodes", "3.0.0", 2, "Lists all nodes.", (in, call) -> in.topology.nodes(call), LOADING)
                         .complexity("O(N) for N nodes.")
                         .tips(VARIES),
                 query(
@@ -179,7 +187,8 @@ public final class ClusterCommands {
                                 3,
                                 "Lists the replicas of a master.",
                                 (in, call) -> in.topology.replicas(call),
-                                ADMIN)
+                                ADMIN,
+                                LOADING)
                         .tips(VARIES),
                 mutation(
                         "replicate",
@@ -214,7 +223,8 @@ public final class ClusterCommands {
                                 "7.0.0",
                                 2,
                                 "Lists the assignment of slots to nodes.",
-                                (in, call) -> in.topology.shards(call))
+                                (in, call) -> in.topology.shards(call),
+                                LOADING)
                         .complexity("O(N) for N nodes.")
                         .tips(VARIES),
                 query(
@@ -223,14 +233,16 @@ public final class ClusterCommands {
                                 3,
                                 "Lists the replicas of a master.",
                                 (in, call) -> in.topology.replicas(call),
-                                ADMIN)
+                                ADMIN,
+                                LOADING)
                         .tips(VARIES),
                 query(
                                 "slots",
                                 "3.0.0",
                                 2,
                                 "Lists the assignment of slots to nodes.",
-                                (in, call) -> in.topology.slots(call))
+                                (in, call) -> in.topology.slots(call),
+                                LOADING)
                         .complexity("O(N) for N nodes.")
                         .tips(VARIES),
                 query(
