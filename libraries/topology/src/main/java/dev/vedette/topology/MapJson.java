@@ -10,6 +10,7 @@ import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
@@ -58,6 +59,26 @@ public final class MapJson {
         }
     }
 
+    /** Writes slots as one string, because a set can have thousands of ranges. Also reads them as a record. */
+    private static final class Slots extends TypeAdapter<SlotSet> {
+
+        private final TypeAdapter<SlotSet> asRecord;
+
+        Slots(TypeAdapter<SlotSet> asRecord) {
+            this.asRecord = asRecord;
+        }
+
+        @Override
+        public void write(JsonWriter out, SlotSet slots) throws IOException {
+            out.value(slots.toString());
+        }
+
+        @Override
+        public SlotSet read(JsonReader in) throws IOException {
+            return in.peek() == JsonToken.STRING ? SlotSet.parse(in.nextString()) : asRecord.read(in);
+        }
+    }
+
     /** Tags each change with its type, and rejects records with a missing field. */
     private static final class Records implements TypeAdapterFactory {
 
@@ -67,6 +88,12 @@ public final class MapJson {
         @Override
         public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> token) {
             Class<? super T> type = token.getRawType();
+            if (type == SlotSet.class) {
+                @SuppressWarnings("unchecked") // T is SlotSet
+                TypeAdapter<T> slots = (TypeAdapter<T>)
+                        new Slots(gson.getDelegateAdapter(this, TypeToken.get(SlotSet.class))).nullSafe();
+                return slots;
+            }
             if (!type.isRecord() && type != MapChange.class) {
                 return null;
             }

@@ -12,7 +12,7 @@ public record SlotSet(List<SlotRange> ranges) {
     public static final SlotSet EMPTY = new SlotSet(List.of());
 
     public SlotSet {
-        ranges = rangesOf(bitsOf(ranges));
+        ranges = isNormalized(ranges) ? List.copyOf(ranges) : rangesOf(bitsOf(ranges));
     }
 
     public static SlotSet of(int first, int last) {
@@ -21,6 +21,22 @@ public record SlotSet(List<SlotRange> ranges) {
 
     public static SlotSet of(BitSet slots) {
         return new SlotSet(rangesOf(slots));
+    }
+
+    /** Parses the text of {@link #toString}. Throws IllegalArgumentException if it is not a list of slots and ranges. */
+    public static SlotSet parse(String text) {
+        List<SlotRange> ranges = new ArrayList<>();
+        for (int from = 0; from < text.length(); ) {
+            int dash = -1;
+            int end = from;
+            for (; end < text.length() && text.charAt(end) != ' '; end++) {
+                dash = text.charAt(end) == '-' ? end : dash;
+            }
+            int first = Integer.parseInt(text, from, dash < 0 ? end : dash, 10);
+            ranges.add(new SlotRange(first, dash < 0 ? first : Integer.parseInt(text, dash + 1, end, 10)));
+            from = end + 1;
+        }
+        return new SlotSet(ranges);
     }
 
     /** Returns a new bit set that the caller may modify. */
@@ -68,6 +84,17 @@ public record SlotSet(List<SlotRange> ranges) {
     @Override
     public String toString() {
         return ranges.stream().map(SlotRange::toString).collect(Collectors.joining(" "));
+    }
+
+    private static boolean isNormalized(List<SlotRange> ranges) {
+        int firstAllowed = 0;
+        for (SlotRange range : ranges) {
+            if (range.first() < firstAllowed) {
+                return false;
+            }
+            firstAllowed = range.last() + 2;
+        }
+        return true;
     }
 
     private static BitSet bitsOf(List<SlotRange> ranges) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +42,23 @@ class MapJsonTest {
                 assertThrows(IllegalArgumentException.class, () -> MapJson.read("{\"nodeId\":\"n\"}", Copy.class))
                         .getMessage());
         assertThrows(IllegalArgumentException.class, () -> MapJson.read("{\"type\":\"Later\"}", MapChange.class));
+    }
+
+    @Test
+    void scatteredSlotsAreOneShortString() {
+        for (int seed = 0; seed < 50; seed++) {
+            BitSet bits = new BitSet();
+            new SplittableRandom(seed).ints(seed * seed, 0, SlotSet.SLOTS).forEach(bits::set);
+            String json = MapJson.write(SlotSet.of(bits));
+
+            assertEquals(bits, MapJson.read(json, SlotSet.class).bits(), "seed " + seed);
+            assertTrue(json.length() <= 2 + 6 * bits.cardinality(), json);
+        }
+        assertEquals(SlotSet.of(1, 5), MapJson.read("{\"ranges\":[{\"first\":1,\"last\":5}]}", SlotSet.class));
+        for (String invalid : List.of("-1", "1-", "5-1", "1-2-3", "16384", " 1", "1  2", "a")) {
+            assertThrows(
+                    IllegalArgumentException.class, () -> MapJson.read('"' + invalid + '"', SlotSet.class), invalid);
+        }
     }
 
     @Test

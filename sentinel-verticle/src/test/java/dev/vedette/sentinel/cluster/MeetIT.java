@@ -66,6 +66,15 @@ class MeetIT {
     }
 
     @Test
+    void meetRepliesOnlyWhenTheClusterHasItsVoters() {
+        List<SimulatedNode> nodes = cluster.start(3);
+        cluster.meet(nodes.get(1), nodes.getFirst()).await();
+        cluster.meet(nodes.getLast(), nodes.getFirst()).await();
+
+        assertEquals(3, nodes.getLast().map.voters().size());
+    }
+
+    @Test
     void twoClustersNeverMerge() {
         List<SimulatedNode> nodes = cluster.start(4);
         cluster.meet(nodes.get(0), nodes.get(1)).await();

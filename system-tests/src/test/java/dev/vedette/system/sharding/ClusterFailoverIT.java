@@ -34,7 +34,7 @@ class ClusterFailoverIT {
             List<Node> nodes = cluster.create(3, 1);
             Node master = nodes.getFirst();
             Node replica = replicaOf(master, nodes);
-            awaitVoters(master, 5);
+            assertEquals("5", nodes.getLast().info("cluster", "cluster_voters"));
             try (TestClient client = master.connect()) {
                 client.call("SET", KEY, "a");
                 assertEquals("1", client.text("WAIT", "1", "60000"));

@@ -59,6 +59,7 @@ class RedisCliIT {
 
                 reshard(added, first, Integer.parseInt(added.info("cluster", "cluster_my_slots")));
                 added.awaitInfo("replication", "role", "slave");
+                added.awaitUp(); // as in Redis, CLUSTER RESET is refused while a node loads
                 publishReachesEveryNode(nodes);
                 redisCli("del-node", seed, id(added));
                 nodes.remove(added);
