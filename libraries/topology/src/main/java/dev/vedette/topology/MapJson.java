@@ -34,6 +34,7 @@ public final class MapJson {
     private static final Gson GSON = new GsonBuilder()
             .setStrictness(Strictness.STRICT)
             .disableHtmlEscaping()
+            .registerTypeAdapter(SlotSet.class, new Slots().nullSafe())
             .registerTypeAdapterFactory(new Records())
             .create();
 
@@ -59,14 +60,10 @@ public final class MapJson {
         }
     }
 
-    /** Writes slots as one string, because a set can have thousands of ranges. Also reads them as a record. */
+    /** Writes slots as one string, because a set can have thousands of ranges. Also reads a list of ranges. */
     private static final class Slots extends TypeAdapter<SlotSet> {
 
-        private final TypeAdapter<SlotSet> asRecord;
-
-        Slots(TypeAdapter<SlotSet> asRecord) {
-            this.asRecord = asRecord;
-        }
+        record Listed(List<SlotRange> ranges) {}
 
         @Override
         public void write(JsonWriter out, SlotSet slots) throws IOException {
@@ -75,7 +72,9 @@ public final class MapJson {
 
         @Override
         public SlotSet read(JsonReader in) throws IOException {
-            return in.peek() == JsonToken.STRING ? SlotSet.parse(in.nextString()) : asRecord.read(in);
+            return in.peek() == JsonToken.STRING
+                    ? SlotSet.parse(in.nextString())
+                    : new SlotSet(GSON.getAdapter(Listed.class).read(in).ranges());
         }
     }
 
@@ -88,12 +87,6 @@ public final class MapJson {
         @Override
         public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> token) {
             Class<? super T> type = token.getRawType();
-            if (type == SlotSet.class) {
-                @SuppressWarnings("unchecked") // T is SlotSet
-                TypeAdapter<T> slots = (TypeAdapter<T>)
-                        new Slots(gson.getDelegateAdapter(this, TypeToken.get(SlotSet.class))).nullSafe();
-                return slots;
-            }
             if (!type.isRecord() && type != MapChange.class) {
                 return null;
             }

@@ -13,9 +13,7 @@ final class SlotRules {
     private SlotRules() {}
 
     static SlotSet owned(Draft draft) {
-        return new SlotSet(draft.shards.values().stream()
-                .flatMap(shard -> shard.slots().ranges().stream())
-                .toList());
+        return draft.shards.values().stream().map(Shard::slots).reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
     static void add(Draft draft, MapChange.AddSlots change) {

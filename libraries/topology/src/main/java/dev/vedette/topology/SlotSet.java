@@ -3,16 +3,36 @@ package dev.vedette.topology;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
-/** A set of hash slots. The constructor sorts and merges the ranges. */
-public record SlotSet(List<SlotRange> ranges) {
+/**
+ * An immutable set of hash slots. It is a bitmap, so that comparing and combining sets is cheap even if they have
+ * thousands of ranges. Thread-safe.
+ */
+public final class SlotSet {
 
     public static final int SLOTS = 16384;
-    public static final SlotSet EMPTY = new SlotSet(List.of());
+    public static final SlotSet EMPTY = new SlotSet(new BitSet());
 
-    public SlotSet {
-        ranges = isNormalized(ranges) ? List.copyOf(ranges) : rangesOf(bitsOf(ranges));
+    private final BitSet bits;
+    private final int size;
+    private final int hash;
+    private volatile @Nullable List<SlotRange> ranges;
+    private volatile @Nullable String text;
+
+    private SlotSet(BitSet owned) {
+        if (owned.length() > SLOTS) {
+            throw new IllegalArgumentException("Invalid slot " + (owned.length() - 1));
+        }
+        bits = owned;
+        size = owned.cardinality();
+        hash = owned.hashCode();
+    }
+
+    /** The ranges may overlap and be in any order. */
+    public SlotSet(List<SlotRange> ranges) {
+        this(bitsOf(ranges));
     }
 
     public static SlotSet of(int first, int last) {
@@ -20,96 +40,109 @@ public record SlotSet(List<SlotRange> ranges) {
     }
 
     public static SlotSet of(BitSet slots) {
-        return new SlotSet(rangesOf(slots));
+        return new SlotSet(copyOf(slots));
     }
 
     /** Parses the text of {@link #toString}. Throws IllegalArgumentException if it is not a list of slots and ranges. */
     public static SlotSet parse(String text) {
         List<SlotRange> ranges = new ArrayList<>();
-        for (int from = 0; from < text.length(); ) {
-            int dash = -1;
-            int end = from;
-            for (; end < text.length() && text.charAt(end) != ' '; end++) {
-                dash = text.charAt(end) == '-' ? end : dash;
-            }
-            int first = Integer.parseInt(text, from, dash < 0 ? end : dash, 10);
-            ranges.add(new SlotRange(first, dash < 0 ? first : Integer.parseInt(text, dash + 1, end, 10)));
-            from = end + 1;
+        for (String range : text.isEmpty() ? new String[0] : text.split(" ", -1)) {
+            int dash = range.indexOf('-');
+            int first = Integer.parseInt(range, 0, dash < 0 ? range.length() : dash, 10);
+            ranges.add(new SlotRange(first, dash < 0 ? first : Integer.parseInt(range, dash + 1, range.length(), 10)));
         }
         return new SlotSet(ranges);
     }
 
     /** Returns a new bit set that the caller may modify. */
     public BitSet bits() {
-        return bitsOf(ranges);
+        return copyOf(bits);
+    }
+
+    /** Returns the sorted ranges, of which no two are adjacent. */
+    public List<SlotRange> ranges() {
+        List<SlotRange> known = ranges;
+        if (known == null) {
+            List<SlotRange> found = new ArrayList<>();
+            for (int first = bits.nextSetBit(0); first >= 0; ) {
+                int end = bits.nextClearBit(first);
+                found.add(new SlotRange(first, end - 1));
+                first = bits.nextSetBit(end);
+            }
+            known = List.copyOf(found);
+            ranges = known;
+        }
+        return known;
     }
 
     public boolean isEmpty() {
-        return ranges.isEmpty();
+        return size == 0;
     }
 
     public int size() {
-        return ranges.stream().mapToInt(SlotRange::size).sum();
+        return size;
     }
 
     /** Returns the lowest slot. The set must not be empty. */
     public int first() {
-        return ranges.getFirst().first();
+        return ranges().getFirst().first();
     }
 
-    /** Takes time proportional to the number of ranges. */
     public boolean contains(int slot) {
-        return ranges.stream().anyMatch(range -> range.first() <= slot && slot <= range.last());
+        return slot >= 0 && bits.get(slot);
     }
 
     public SlotSet plus(SlotSet other) {
-        BitSet bits = bits();
-        bits.or(other.bits());
-        return of(bits);
+        return combine(other, BitSet::or);
     }
 
     public SlotSet minus(SlotSet other) {
-        BitSet bits = bits();
-        bits.andNot(other.bits());
-        return of(bits);
+        return combine(other, BitSet::andNot);
     }
 
     public SlotSet intersection(SlotSet other) {
-        BitSet bits = bits();
-        bits.and(other.bits());
-        return of(bits);
+        return combine(other, BitSet::and);
+    }
+
+    private SlotSet combine(SlotSet other, BiConsumer<BitSet, BitSet> operation) {
+        BitSet result = bits();
+        operation.accept(result, other.bits);
+        return new SlotSet(result);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SlotSet set && hash == set.hash && bits.equals(set.bits);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
     }
 
     /** Formats the set as CLUSTER NODES does. */
     @Override
     public String toString() {
-        return ranges.stream().map(SlotRange::toString).collect(Collectors.joining(" "));
+        String known = text;
+        if (known == null) {
+            StringBuilder joined = new StringBuilder();
+            for (SlotRange range : ranges()) {
+                joined.append(joined.isEmpty() ? "" : " ").append(range);
+            }
+            known = joined.toString();
+            text = known;
+        }
+        return known;
     }
 
-    private static boolean isNormalized(List<SlotRange> ranges) {
-        int firstAllowed = 0;
-        for (SlotRange range : ranges) {
-            if (range.first() < firstAllowed) {
-                return false;
-            }
-            firstAllowed = range.last() + 2;
-        }
-        return true;
+    /** Unlike {@link BitSet#clone}, this never modifies the original. */
+    private static BitSet copyOf(BitSet original) {
+        return BitSet.valueOf(original.toLongArray());
     }
 
     private static BitSet bitsOf(List<SlotRange> ranges) {
         BitSet bits = new BitSet();
         ranges.forEach(range -> bits.set(range.first(), range.last() + 1));
         return bits;
-    }
-
-    private static List<SlotRange> rangesOf(BitSet bits) {
-        List<SlotRange> ranges = new ArrayList<>();
-        for (int first = bits.nextSetBit(0); first >= 0; ) {
-            int end = bits.nextClearBit(first);
-            ranges.add(new SlotRange(first, end - 1));
-            first = bits.nextSetBit(end);
-        }
-        return List.copyOf(ranges);
     }
 }
