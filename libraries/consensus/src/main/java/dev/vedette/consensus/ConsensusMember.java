@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConsensusMember {
 
     private static final long TICK_MS = 100;
+    private static final long SPARE_TICK_MS = 500;
     private static final long REQUEST_TIMEOUT_MS = 3_000;
     private static final long MEMBERSHIP_TIMEOUT_MS = 15_000;
     private static final long MAINTENANCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
@@ -85,7 +86,7 @@ public final class ConsensusMember {
         ConsensusMember member = new ConsensusMember(context, directory, address, carrier, listener);
         return member.workers.run(member.lifecycle::open).map(opened -> {
             member.status = member.currentStatus();
-            member.timer = context.owner().setPeriodic(TICK_MS, id -> member.tick());
+            member.scheduleTick();
             context.runOnContext(v -> {
                 listener.onStatus(member.status);
                 member.refresh();
@@ -366,6 +367,13 @@ public final class ConsensusMember {
             Buffer change = Payloads.change(new MapChange.SetVoters(addresses));
             workers.await(() -> replica.propose(change)).onComplete(done -> recordingVoters = false);
         }
+    }
+
+    private void scheduleTick() {
+        timer = context.owner().setTimer(status.role() == Role.SPARE ? SPARE_TICK_MS : TICK_MS, id -> {
+            scheduleTick();
+            tick();
+        });
     }
 
     private void tick() {

@@ -143,7 +143,7 @@ final class Supervisor {
 
     private void tick() {
         long nowMs = discountPause();
-        timing = new Timing(local.settings().nodeTimeoutMs());
+        timing = new Timing(local.settings().nodeTimeoutMs(), map.nodes().size());
         if (leads() || nowMs >= nextDeliveryMs) {
             ClusterMap due = leads() ? map : nextDelivery;
             if (due.version() > delivered.version()) {

@@ -1,7 +1,7 @@
 package dev.vedette.sentinel.cluster;
 
-/** The time limits that follow from {@code cluster-node-timeout}. */
-record Timing(long nodeTimeoutMs) {
+/** The time limits that follow from {@code cluster-node-timeout} and the number of nodes. */
+record Timing(long nodeTimeoutMs, int nodes) {
 
     /** A shorter timeout would expire during every election and most GC pauses. */
     private static final long MIN_TIMEOUT_MS = 500;
@@ -12,14 +12,18 @@ record Timing(long nodeTimeoutMs) {
         nodeTimeoutMs = Math.clamp(nodeTimeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
     }
 
+    Timing(long nodeTimeoutMs) {
+        this(nodeTimeoutMs, 1);
+    }
+
     /** Returns a monotonic time. */
     static long nowMs() {
         return System.nanoTime() / 1_000_000;
     }
 
-    /** Returns for how long a node holds a poll while its report does not change. */
+    /** Returns for how long a node holds a poll while its report does not change. Longer polls spare a large cluster's voters. */
     long pollMs() {
-        return Math.min(500, nodeTimeoutMs / 4);
+        return Math.min(nodes <= 10 ? 500 : 1000, nodeTimeoutMs / 4);
     }
 
     /** Returns for how long a node must refuse connections to count as gone. Each replica reports once in that time. */

@@ -41,7 +41,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ControlAgent {
 
-    private static final long TICK_MILLIS = 50;
+    /** The period of the checks with a write quorum, which times replicas out. Other checks are not urgent. */
+    private static final long QUORUM_TICK_MILLIS = 50;
+
+    private static final long TICK_MILLIS = 500;
 
     private final Instance instance;
     private final ServerConfig config;
@@ -415,7 +418,12 @@ public final class ControlAgent {
     private void keepTicking() {
         if (!ticking) {
             ticking = true;
-            instance.clock.after(TICK_MILLIS, this::tick);
+            ClusterMap map = map();
+            boolean relaxed = map != null
+                    && map.sharded()
+                    && !map.writeQuorum().enabled()
+                    && !driver.wantedQuorum().enabled();
+            instance.clock.after(relaxed ? TICK_MILLIS : QUORUM_TICK_MILLIS, this::tick);
         }
     }
 
