@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A data node's reply to a voter.
  *
- * @param sequence changes whenever a field other than {@code offset} and {@code blockedMs} does
+ * @param sequence changes whenever a field does, except {@code offset}, {@code blockedMs} and, in cluster mode, {@code mapVersion}
  * @param wantedQuorum the node's {@code write-quorum} directive
  * @param serving true if the node serves clients as a plain master, without a map
  * @param clusterId the cluster of the node's newest map, or empty if it has none

@@ -122,7 +122,10 @@ public final class NodeLink {
     private void received(NodeReport fresh) {
         NodeReport last = report;
         // Replies to POLL and PUT use different connections and can overtake each other.
-        boolean outdated = last != null && last.startId().equals(fresh.startId()) && last.sequence() > fresh.sequence();
+        boolean outdated = last != null
+                && last.startId().equals(fresh.startId())
+                && (last.sequence() > fresh.sequence()
+                        || (last.sequence() == fresh.sequence() && last.mapVersion() > fresh.mapVersion()));
         if (!closed && !outdated) {
             report = fresh;
             changed.run();

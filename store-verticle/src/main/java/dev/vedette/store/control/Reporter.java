@@ -37,17 +37,20 @@ final class Reporter {
     /** Returns the node's current report for the voters. */
     NodeReport report() {
         long blockedMillis = driver.blockedMillis();
-        NodeReport comparable = report(0, 0, Math.min(1, blockedMillis));
+        ClusterMap map = driver.state().map();
+        long version = map == null ? 0 : map.version();
+        // In cluster mode, every change of the map would otherwise end all polls of all nodes.
+        NodeReport comparable = report(0, map != null && map.sharded() ? 0 : version, 0, Math.min(1, blockedMillis));
         if (!comparable.equals(lastReport)) {
             lastReport = comparable;
             sequence++;
         }
         ReplicationState replication = dataset.replication;
         boolean damaged = replication.isEmptied() || replication.rejectedCommand != null;
-        return report(sequence, damaged ? 0 : dataset.changes.offset(), blockedMillis);
+        return report(sequence, version, damaged ? 0 : dataset.changes.offset(), blockedMillis);
     }
 
-    private NodeReport report(long number, long offset, long blockedMillis) {
+    private NodeReport report(long number, long mapVersion, long offset, long blockedMillis) {
         QuorumState state = driver.state();
         ClusterMap map = state.map(); // a released map too, for voters that missed the end of their group
         return new NodeReport(
@@ -62,7 +65,7 @@ final class Reporter {
                         && !dataset.replication.isReplica()
                         && dataset.control.refusal == null,
                 map == null ? "" : map.clusterId(),
-                map == null ? 0 : map.version(),
+                mapVersion,
                 map == null ? 0 : state.fence(),
                 driver.isStarted() && state.role() instanceof Role.Leading(long epoch) ? epoch : 0,
                 offset,
