@@ -84,8 +84,8 @@ test-checker: ## Unit-test the history checker and the benchmark suite.
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
 	bench/check_history.py $(ARGS)
 
-test-cluster: ## Test cluster mode with redis-cli --cluster, beside Redis's replies, and with four client libraries.
-	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT ARGS=-Dvedette.cluster=yes
+test-cluster: ## Test cluster mode with redis-cli --cluster, beside Redis's replies, with four client libraries and through failovers; 5 min.
+	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT,ClusterFailoverIT ARGS=-Dvedette.cluster=yes
 
 test-control-plane: ## Check the Raft log's size over 100,000 changes, and the control traffic of 1,000 simulated nodes; 3 min.
 	@$(MAKE) test-one T=ConsensusMemberIT ARGS=-Dvedette.raft.changes=100000

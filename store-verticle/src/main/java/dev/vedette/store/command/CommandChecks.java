@@ -124,7 +124,7 @@ public final class CommandChecks {
         if (dataset.persistence.asyncLoading && (anyFlags & CommandFlag.NO_ASYNC_LOADING.bit()) != 0) {
             return Errors.LOADING;
         }
-        if (dataset.control.refusal != null && dependsOnData(command, anyFlags)) {
+        if (dataset.control.refusal != null && dependsOnData(command, anyFlags) && !emptiesClusterNode(command)) {
             return dataset.control.refusal;
         }
         if (scripts.isBusy() && !command.has(CommandFlag.ALLOW_BUSY)) {
@@ -151,6 +151,16 @@ public final class CommandChecks {
                 || (flags & (CommandFlag.READONLY.bit() | CommandFlag.RUNS_SCRIPTS.bit())) != 0
                         && !command.fullName().startsWith("script|")
                 || command.fullName().equals("function|dump");
+    }
+
+    /**
+     * A restarted master whose cluster no longer exists never gets its role, but CLUSTER RESET needs it to be empty. With a
+     * write quorum, the other nodes may rely on its data.
+     */
+    private boolean emptiesClusterNode(Command command) {
+        return command.name().equals("flushall")
+                && instance.config.getBool("cluster-enabled")
+                && !dataset.control.writeQuorum;
     }
 
     /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */

@@ -180,6 +180,22 @@ class RoutingTest {
     }
 
     @Test
+    void aRestartedMasterServesNoKeysButCanBeFlushedAndReset(@TempDir Path home) {
+        ClusterNode before = new ClusterNode(home);
+        before.run(before.server.client(), "CLUSTER ADDSLOTSRANGE 0 16383");
+        before.join("other", 7001, SlotSet.EMPTY);
+        before.awaitSaved();
+
+        ClusterNode restarted = new ClusterNode(home);
+        MemoryClient operator = restarted.server.client();
+        assertEquals("CLUSTERDOWN The cluster is down", restarted.run(operator, "DBSIZE"));
+        assertEquals("OK", restarted.run(operator, "FLUSHALL"));
+        assertEquals("OK", restarted.run(operator, "CLUSTER RESET"));
+        assertEquals("0", restarted.run(operator, "DBSIZE"));
+        restarted.awaitSaved();
+    }
+
+    @Test
     void waitingClientsAreReleasedWhenTheirSlotMoves() {
         MemoryClient blocked = node.server.client();
         MemoryClient staying = node.server.client();

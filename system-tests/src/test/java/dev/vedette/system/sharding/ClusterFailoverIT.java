@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The control plane of cluster mode, with real servers. */
-@EnabledIfSystemProperty(named = "vedette.cluster.failover", matches = "yes", disabledReason = "needs an idle machine")
+@EnabledIfSystemProperty(named = "vedette.cluster", matches = "yes", disabledReason = "make test-cluster runs it")
 class ClusterFailoverIT {
 
     /** A key in slot 0. */
