@@ -8,11 +8,13 @@ package dev.vedette.topology;
  * @param clusterPort the port of the node's voter in cluster mode, or 0
  * @param hostname the host name announced to cluster clients, or empty
  * @param noFailover the node's {@code cluster-replica-no-failover}, for display in CLUSTER NODES
+ * @param loading true for a cluster-mode replica that does not have its master's data, so that clients must not read from it
  */
-public record Endpoint(String host, int port, int tlsPort, int clusterPort, String hostname, boolean noFailover) {
+public record Endpoint(
+        String host, int port, int tlsPort, int clusterPort, String hostname, boolean noFailover, boolean loading) {
 
     public Endpoint(String host, int port, int tlsPort, int clusterPort, String hostname) {
-        this(host, port, tlsPort, clusterPort, hostname, false);
+        this(host, port, tlsPort, clusterPort, hostname, false, false);
     }
 
     public static Endpoint of(String host, int port) {

@@ -48,7 +48,7 @@ class MapJsonTest {
     void scatteredSlotsAreOneShortString() {
         for (int seed = 0; seed < 50; seed++) {
             BitSet bits = new BitSet();
-            new SplittableRandom(seed).ints(seed * seed, 0, SlotSet.SLOTS).forEach(bits::set);
+            new SplittableRandom(seed).ints(50L * seed, 0, SlotSet.SLOTS).forEach(bits::set);
             String json = MapJson.write(SlotSet.of(bits));
 
             assertEquals(bits, MapJson.read(json, SlotSet.class).bits(), "seed " + seed);

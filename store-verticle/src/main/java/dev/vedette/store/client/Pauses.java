@@ -58,6 +58,11 @@ public final class Pauses {
         return untilMillis != 0 && (all || mayReplicate);
     }
 
+    /** Returns whether this is the only reason for the current pause. */
+    public boolean isOnlyFor(Purpose purpose) {
+        return pauses.size() == 1 && pauses.containsKey(purpose);
+    }
+
     /** Returns whether a pause needs the change stream to stand still. In quorum mode, even reads add to it. */
     public boolean freezesStream() {
         return untilMillis != 0

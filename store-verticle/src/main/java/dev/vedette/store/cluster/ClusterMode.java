@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 /** Assembles the parts of cluster mode, and keeps them in line with the map. */
 public final class ClusterMode {
 
-    private static final long CHECK_MILLIS = 250;
+    private static final long CHECK_MILLIS = 200;
     private static final long FORGOTTEN_MILLIS = 60_000;
 
     public final ClusterState state;

@@ -6,6 +6,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.client.HeldSlots;
+import dev.vedette.store.client.Pauses;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.stats.ServerStats;
@@ -128,7 +129,9 @@ final class Admission {
     boolean postpones(Session session, Command command, Args args, long anyFlags) {
         boolean mayReplicate = CommandChecks.mayReplicate(anyFlags);
         if (clients.pauses.postpones(mayReplicate) && session.kind != Session.Kind.REPLICA) {
-            return !command.fullName().startsWith("control|"); // the voters may have to end the pause
+            // The voters may have to end the pause, and a node without voters may never get a role.
+            return !command.fullName().startsWith("control|")
+                    && !(clients.pauses.isOnlyFor(Pauses.Purpose.NO_ROLE) && checks.emptiesClusterNode(command));
         }
         if (clients.pauses.freezesStream()
                 && clients.commits.isEnabled()

@@ -157,7 +157,7 @@ public final class CommandChecks {
      * A restarted master whose cluster no longer exists never gets its role, but CLUSTER RESET needs it to be empty. With a
      * write quorum, the other nodes may rely on its data.
      */
-    private boolean emptiesClusterNode(Command command) {
+    boolean emptiesClusterNode(Command command) {
         return command.name().equals("flushall")
                 && instance.config.getBool("cluster-enabled")
                 && !dataset.control.writeQuorum;

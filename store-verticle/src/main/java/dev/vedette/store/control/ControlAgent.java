@@ -90,8 +90,8 @@ public final class ControlAgent {
         ClusterMap map = stored == null ? null : stored.map();
         Node listed = map == null ? null : map.nodes().get(nodeId);
         file = new StateFile(config, environment, this::contents);
-        endpoint =
-                new OwnEndpoint(config, listed == null ? "" : listed.endpoint().host());
+        endpoint = new OwnEndpoint(
+                config, dataset, listed == null ? "" : listed.endpoint().host());
         QuorumState initial =
                 QuorumState.start(new Leader(nodeId, ReplicationState.newReplid(), ""), endpoint.current(), map);
         driver = new QuorumDriver(instance, dataset, clients, dispatcher, roles, outbox, initial, new Changes());

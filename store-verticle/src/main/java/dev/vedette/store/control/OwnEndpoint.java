@@ -1,6 +1,8 @@
 package dev.vedette.store.control;
 
+import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.session.Session;
 import dev.vedette.topology.Endpoint;
 
@@ -10,11 +12,13 @@ final class OwnEndpoint {
     private static final int CLUSTER_PORT_OFFSET = 10_000;
 
     private final ServerConfig config;
+    private final Dataset dataset;
     private String host;
     private boolean learned;
 
     /** @param host the address to announce until a voter has connected */
-    OwnEndpoint(ServerConfig config, String host) {
+    OwnEndpoint(ServerConfig config, Dataset dataset, String host) {
+        this.dataset = dataset;
         this.config = config;
         this.host = host;
     }
@@ -49,7 +53,8 @@ final class OwnEndpoint {
                     announced("cluster-announce-tls-port", tlsPort),
                     announced("cluster-announce-bus-port", announced("cluster-port", base + CLUSTER_PORT_OFFSET)),
                     config.getString("cluster-announce-hostname"),
-                    config.getBool("cluster-replica-no-failover"));
+                    config.getBool("cluster-replica-no-failover"),
+                    isLoadingReplica());
         }
         boolean tls = config.getBool("tls-replication") && tlsPort != 0;
         return new Endpoint(
@@ -58,6 +63,12 @@ final class OwnEndpoint {
                 tls ? announced("replica-announce-port", tlsPort) : tlsPort,
                 0,
                 "");
+    }
+
+    private boolean isLoadingReplica() {
+        ReplicationState replication = dataset.replication;
+        return replication.isReplica()
+                && (dataset.persistence.loading || !replication.isSettled || replication.isEmptied());
     }
 
     private String announced(String directive) {

@@ -186,7 +186,7 @@ class RoutingTest {
         before.join("other", 7001, SlotSet.EMPTY);
         before.awaitSaved();
 
-        ClusterNode restarted = new ClusterNode(home);
+        ClusterNode restarted = new ClusterNode(home, "save \"\"");
         MemoryClient operator = restarted.server.client();
         assertEquals("CLUSTERDOWN The cluster is down", restarted.run(operator, "DBSIZE"));
         assertEquals("OK", restarted.run(operator, "FLUSHALL"));

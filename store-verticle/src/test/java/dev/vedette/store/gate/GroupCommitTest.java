@@ -35,7 +35,7 @@ class GroupCommitTest {
     @Test
     void busyClientsShareThreeBatchesPerCycle() {
         write(50, 900, 300);
-        assertEquals(300, intervalMicros(), 1);
+        assertEquals(300, (double) intervalMicros(), 1);
     }
 
     @Test

@@ -94,6 +94,12 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
                 require(mastersIn(members(server)).equals(masters), server, "has an outdated map");
                 require("ok".equals(info(server).get("cluster_state")), server, "reports that the cluster is down");
                 require(map(server).hasAllVoters(), server, "knows too few voters for a failover");
+                require(
+                        map(server).nodes().values().stream()
+                                .noneMatch(listed -> listed.id().equals(member.id)
+                                        && listed.endpoint().loading()),
+                        server,
+                        "is still listed as loading");
             }
         }
     }

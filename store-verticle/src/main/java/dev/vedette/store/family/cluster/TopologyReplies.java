@@ -1,6 +1,5 @@
 package dev.vedette.store.family.cluster;
 
-import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.cluster.ClusterState;
 import dev.vedette.store.cluster.SlotLayout;
 import dev.vedette.store.command.Call;
@@ -94,7 +93,8 @@ final class TopologyReplies {
         out.array(ranges.size());
         ranges.forEach((range, shard) -> {
             List<Node> nodes = nodesOf(shard);
-            nodes.removeIf(node -> hasFailed(node) && !isMaster(node));
+            nodes.removeIf(node ->
+                    !isMaster(node) && (hasFailed(node) || state.endpoint(node).loading()));
             out.array(2L + nodes.size());
             out.integer(range.first());
             out.integer(range.last());
@@ -168,15 +168,11 @@ final class TopologyReplies {
         field(out, "health", health(node));
     }
 
-    /** The map has no replication state, so only this node can report that it is loading. */
     private String health(Node node) {
         if (hasFailed(node)) {
             return "fail";
         }
-        ReplicationState replication = dataset.replication;
-        boolean loading = dataset.persistence.loading
-                || replication.isReplica() && (!replication.isSettled || replication.isEmptied());
-        return isSelf(node) && loading ? "loading" : "online";
+        return !isMaster(node) && state.endpoint(node).loading() ? "loading" : "online";
     }
 
     private static void field(Replies out, String name, String value) {
