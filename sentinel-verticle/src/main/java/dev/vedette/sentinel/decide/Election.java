@@ -144,6 +144,13 @@ final class Election {
             return master;
         }
         String reasons = handedOver ? null : FailoverViability.reasonsAgainstAll(t, master);
+        if (reasons == null
+                && failover.blockedReasons() != null
+                && master.node().link().pingError() != null) {
+            // The master may have recovered together with its replicas, as when they share a disk. Wait for its next
+            // reply.
+            return master.with(failover.blockedReasons(null).notBefore(t.now() + t.rules.pingPeriodMs()));
+        }
         if (reasons == null) {
             return start(t, master, false);
         }

@@ -34,7 +34,7 @@ final class Invariants {
     private final Set<Election> decreed = new HashSet<>();
     private final Map<Said, Long> saidConfigEpoch = new HashMap<>();
     private final Map<String, Long> saidCurrentEpoch = new HashMap<>();
-    private final Map<String, Integer> useless = new HashMap<>();
+    private final Map<String, String> useless = new HashMap<>();
     int promotions;
     int complaints;
     int losses;
@@ -184,8 +184,10 @@ final class Invariants {
         complaints++;
         require(!known.node().persistence().failing(), sentinel, "it promoted a replica that cannot save either");
         if (chosen.diskFull) {
-            int count = useless.merge(master.name(), 1, Integer::sum);
-            require(count <= 1, sentinel, "it repeated a failover that had not helped");
+            // An attempt that was aborted before the switch may be repeated with the same replica.
+            String failover = "from configuration " + master.configEpoch() + " to " + replica;
+            String first = useless.putIfAbsent(master.name(), failover);
+            require(first == null || first.equals(failover), sentinel, "it repeated a failover that had not helped");
         }
     }
 
