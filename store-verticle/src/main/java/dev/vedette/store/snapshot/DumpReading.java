@@ -6,6 +6,7 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.store.config.ConfigRewriter;
 import dev.vedette.store.snapshot.DumpLoader.Outcome;
 import dev.vedette.store.snapshot.DumpLoader.Purpose;
+import dev.vedette.store.thread.BackgroundPace;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
@@ -91,8 +92,12 @@ final class DumpReading {
         RdbReader reader = new RdbReader(source, verifyChecksum);
         try {
             boolean more = true;
+            BackgroundPace pace = new BackgroundPace();
             while (more) {
                 more = pass.next(reader);
+                if (purpose.comesFromMaster()) {
+                    pace.step();
+                }
             }
             pass.end();
             if (grows) {

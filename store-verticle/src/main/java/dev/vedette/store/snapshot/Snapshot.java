@@ -4,6 +4,7 @@ import dev.vedette.store.keyspace.HeldEntries;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.keyspace.KeyspaceSnapshot;
 import dev.vedette.store.keyspace.SegmentVisitor;
+import dev.vedette.store.thread.BackgroundPace;
 import dev.vedette.store.thread.Scheduling;
 import dev.vedette.wire.rdb.RdbSink;
 import java.io.IOException;
@@ -250,6 +251,7 @@ final class Snapshot implements SegmentVisitor, Runnable {
         boolean[] sized = new boolean[0];
         int selected = -1;
         long written = 0;
+        BackgroundPace pace = new BackgroundPace();
         for (Batch batch = next(); batch != null; batch = next()) {
             if (batch.database != selected) {
                 selected = batch.database;
@@ -260,6 +262,9 @@ final class Snapshot implements SegmentVisitor, Runnable {
             boolean more = true;
             while (more) {
                 more = writeSome(held, out);
+                if (sink.canWait()) {
+                    pace.step();
+                }
             }
             batchesWritten = ++written;
             batch.entries.release();
