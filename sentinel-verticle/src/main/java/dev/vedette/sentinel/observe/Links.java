@@ -95,7 +95,7 @@ public final class Links {
                     }
                     return client.connect(address.port(), found.ip());
                 })
-                .compose(opened -> Encryption.secure(encryption, opened, address.host()))
+                .compose(opened -> Encryption.secureWithRetries(encryption, opened, address.host()))
                 .onSuccess(socket -> {
                     if (attempt.abandoned) {
                         socket.close();

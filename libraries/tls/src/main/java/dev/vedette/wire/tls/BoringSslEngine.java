@@ -1,6 +1,7 @@
 package dev.vedette.wire.tls;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
@@ -82,12 +83,24 @@ final class BoringSslEngine implements TlsEngine {
         return new BoringSslEngine(context, accept.preferServerCiphers(), handshakes);
     }
 
+    /** @param protocol offered by ALPN, or null; the server need not select it */
     static BoringSslEngine client(
-            KeyMaterial identity, PeerVerifier verifier, HandshakePolicy policy, Executor handshakes)
+            KeyMaterial identity,
+            PeerVerifier verifier,
+            HandshakePolicy policy,
+            @Nullable String protocol,
+            Executor handshakes)
             throws TlsException {
         SslContextBuilder builder = SslContextBuilder.forClient()
                 .endpointIdentificationAlgorithm(null)
                 .keyManager(keys(identity));
+        if (protocol != null) {
+            builder.applicationProtocolConfig(new ApplicationProtocolConfig(
+                    ApplicationProtocolConfig.Protocol.ALPN,
+                    ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                    ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                    protocol));
+        }
         return new BoringSslEngine(build(builder, verifier, policy), false, handshakes);
     }
 

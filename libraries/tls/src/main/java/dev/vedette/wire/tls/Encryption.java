@@ -6,11 +6,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
+import io.netty.util.concurrent.PromiseNotifier;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -115,7 +117,30 @@ public final class Encryption implements Reloadable {
      * @return the result of the handshake; on failure the connection is closed
      */
     public io.netty.util.concurrent.Future<Channel> accept(Channel accepted) {
-        return install(accepted.pipeline(), engines.current().incoming().serverHandler(accepted.alloc()));
+        Engines current = engines.current();
+        ChannelPipeline pipeline = accepted.pipeline();
+        io.netty.util.concurrent.Future<Channel> first =
+                install(pipeline, current.incoming().serverHandler(accepted.alloc()));
+        TlsEngine faster = current.upgrade().incoming();
+        if (faster == null) {
+            return first;
+        }
+        // The JDK's handler is installed from the start, so that nothing can be written in plain text.
+        io.netty.util.concurrent.Promise<Channel> result = accepted.eventLoop().newPromise();
+        PromiseNotifier<Channel, io.netty.util.concurrent.Future<Channel>> notifier = new PromiseNotifier<>(result);
+        first.addListener(notifier);
+        pipeline.addFirst(BoringSslUpgrade.Detector.NAME, new BoringSslUpgrade.Detector(() -> {
+            if (first.isDone()) {
+                return;
+            }
+            SslHandler handler = faster.serverHandler(accepted.alloc());
+            first.removeListener(notifier);
+            handler.handshakeFuture().addListener(notifier);
+            pipeline.remove(PeerEnd.NAME); // It would close the channel when the first handler is removed.
+            pipeline.replace(HANDLER, HANDLER, handler);
+            pipeline.addAfter(HANDLER, PeerEnd.NAME, new PeerEnd());
+        }));
+        return result;
     }
 
     /**
@@ -125,6 +150,19 @@ public final class Encryption implements Reloadable {
      * @param host the configured host; sent as SNI unless it is an IP address
      */
     public static Future<NetSocket> secure(@Nullable Encryption encryption, NetSocket opened, String host) {
+        return secure(encryption, opened, host, false);
+    }
+
+    /**
+     * Like {@link #secure}, for a caller that reconnects after a failure. The handshake is usually cheaper, but the first
+     * one with a peer may fail where the next succeeds; see {@link BoringSslUpgrade}.
+     */
+    public static Future<NetSocket> secureWithRetries(@Nullable Encryption encryption, NetSocket opened, String host) {
+        return secure(encryption, opened, host, true);
+    }
+
+    private static Future<NetSocket> secure(
+            @Nullable Encryption encryption, NetSocket opened, String host, boolean retries) {
         if (encryption == null) {
             return Future.succeededFuture(opened);
         }
@@ -132,7 +170,7 @@ public final class Encryption implements Reloadable {
         Promise<NetSocket> encrypted = context == null ? Promise.promise() : context.promise();
         Channel channel = ((NetSocketInternal) opened).channelHandlerContext().channel();
         opened.exceptionHandler(failure -> {}); // The future reports it.
-        encryption.connect(channel, host).addListener(handshake -> {
+        encryption.connect(channel, host, retries).addListener(handshake -> {
             if (handshake.isSuccess()) {
                 encrypted.complete(opened);
             } else {
@@ -143,9 +181,21 @@ public final class Encryption implements Reloadable {
         return encrypted.future();
     }
 
-    io.netty.util.concurrent.Future<Channel> connect(Channel opened, String host) {
-        TlsEngine engine = Objects.requireNonNull(engines.current().outgoing(), "outgoing TLS is not configured");
-        return install(opened.pipeline(), engine.clientHandler(opened.alloc(), serverName(host)));
+    io.netty.util.concurrent.Future<Channel> connect(Channel opened, String host, boolean retries) {
+        Engines current = engines.current();
+        String name = serverName(host);
+        SocketAddress peer = opened.remoteAddress();
+        TlsEngine faster = retries && peer != null ? current.upgrade().towards(peer, name) : null;
+        if (faster == null) {
+            TlsEngine engine = Objects.requireNonNull(current.outgoing(), "outgoing TLS is not configured");
+            return install(opened.pipeline(), engine.clientHandler(opened.alloc(), name));
+        }
+        return install(opened.pipeline(), faster.clientHandler(opened.alloc(), name))
+                .addListener(handshake -> {
+                    if (!handshake.isSuccess()) {
+                        current.upgrade().failedPeers().add(peer);
+                    }
+                });
     }
 
     /** RFC 6066 forbids IP addresses and a trailing dot in SNI. */

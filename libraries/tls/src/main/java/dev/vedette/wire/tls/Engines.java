@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The engines for one version of the certificate files.
  *
- * <p>An engine is chosen before the peer's key type is known, and BoringSSL cannot verify every type. By default, every
- * connection that verifies its peer therefore uses the JDK, and BoringSSL serves {@code tls-auth-clients no}.
+ * <p>An engine is chosen before the peer's key type is known, and BoringSSL cannot verify every type. By default, a
+ * connection that verifies its peer therefore uses the JDK, unless a {@link BoringSslUpgrade} applies.
  *
  * @param outgoing null unless the settings encrypt outgoing connections
  * @param library describes the engine for incoming connections
@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 record Engines(
         TlsEngine incoming,
         @Nullable TlsEngine outgoing,
+        BoringSslUpgrade upgrade,
         String library,
         @Nullable KeyMaterial server,
         @Nullable KeyMaterial client,
@@ -62,11 +63,12 @@ record Engines(
         TlsEngine outgoing = null;
         if (settings.outgoing()) {
             outgoing = settings.library() == Library.BORINGSSL
-                    ? BoringSslEngine.client(presented, verifier, policy, handshakes)
+                    ? BoringSslEngine.client(presented, verifier, policy, null, handshakes)
                     : new JdkEngine(presented, verifier, policy, AcceptPolicy.UNUSED, handshakes);
         }
         String library = needsJdk == null ? "BoringSSL" : "the JDK, because " + needsJdk;
-        return new Engines(incoming, outgoing, library, server, client, trust, true);
+        BoringSslUpgrade upgrade = BoringSslUpgrade.of(server, presented, verifier, policy, settings, handshakes);
+        return new Engines(incoming, outgoing, upgrade, library, server, client, trust, true);
     }
 
     static Engines ofClient(
@@ -83,7 +85,7 @@ record Engines(
                 HandshakePolicy.defaults(),
                 AcceptPolicy.UNUSED,
                 handshakes);
-        return new Engines(engine, engine, "the JDK", null, client, trust, caFile != null);
+        return new Engines(engine, engine, BoringSslUpgrade.NONE, "the JDK", null, client, trust, caFile != null);
     }
 
     private static KeyMaterial read(

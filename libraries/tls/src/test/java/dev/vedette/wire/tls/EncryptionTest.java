@@ -199,7 +199,7 @@ class EncryptionTest {
 
     private static String clientHello(Encryption client, String host) {
         EmbeddedChannel channel = new EmbeddedChannel();
-        client.connect(channel, host);
+        client.connect(channel, host, false);
         ByteBuf hello = channel.readOutbound();
         String text = hello.toString(StandardCharsets.ISO_8859_1);
         hello.release();

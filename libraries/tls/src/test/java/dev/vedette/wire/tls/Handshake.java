@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.OpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import javax.net.ssl.SSLSession;
@@ -23,9 +24,19 @@ record Handshake(EmbeddedChannel server, EmbeddedChannel client, Future<Channel>
     }
 
     static Handshake of(Encryption accepting, Encryption connecting, String host) {
+        return of(accepting, connecting, host, false);
+    }
+
+    /** Connects as a sentinel does. */
+    static Handshake withRetries(Encryption accepting, Encryption connecting) {
+        return of(accepting, connecting, "127.0.0.1", true);
+    }
+
+    private static Handshake of(Encryption accepting, Encryption connecting, String host, boolean retries) {
         EmbeddedChannel client = new EmbeddedChannel(new IgnoreErrors());
         EmbeddedChannel server = new EmbeddedChannel(new IgnoreErrors());
-        Handshake handshake = new Handshake(server, client, accepting.accept(server), connecting.connect(client, host));
+        Handshake handshake =
+                new Handshake(server, client, accepting.accept(server), connecting.connect(client, host, retries));
         handshake.transfer();
         return handshake;
     }
@@ -75,6 +86,15 @@ record Handshake(EmbeddedChannel server, EmbeddedChannel client, Future<Channel>
 
     SSLSession clientSession() {
         return client.pipeline().get(SslHandler.class).engine().getSession();
+    }
+
+    /** Returns the libraries of the server and the client, such as "jdk boringssl", or the reason for the failure. */
+    String libraries() {
+        return isUp() ? library(server) + " " + library(client) : outcome();
+    }
+
+    private static String library(EmbeddedChannel end) {
+        return end.pipeline().get(SslHandler.class).engine() instanceof OpenSslEngine ? "boringssl" : "jdk";
     }
 
     /** Returns the negotiated cipher's IANA name, or "refused". */
