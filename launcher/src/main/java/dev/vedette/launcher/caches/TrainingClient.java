@@ -26,6 +26,30 @@ final class TrainingClient {
 
     private TrainingClient() {}
 
+    /** A condition that is polled over the network. */
+    @FunctionalInterface
+    interface Condition {
+        boolean holds() throws IOException;
+    }
+
+    /** Polls until the condition holds. An I/O error or the timeout fails the training run. */
+    static void await(String description, Condition condition) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (!condition.holds()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("timed out waiting for " + description);
+            }
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+    }
+
+    /** Waits until the server is a replica with an established link. */
+    static void awaitLink(int port) throws IOException, InterruptedException {
+        await(
+                "a replica's link",
+                () -> String.valueOf(answer(port, "INFO replication")).contains("master_link_status:up"));
+    }
+
     static void awaitPage(Process process, int port) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline && process.isAlive()) {

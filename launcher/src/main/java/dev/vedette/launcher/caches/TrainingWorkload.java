@@ -53,23 +53,26 @@ record TrainingWorkload(Path directory, Starter start) {
     private Training server() throws IOException {
         int port = TrainingClient.freePort();
         int otherPort = TrainingClient.freePort();
-        return new Training(Kind.SERVER, serverArguments(port), process -> {
+        List<String> arguments = new ArrayList<>(serverArguments(port));
+        arguments.addAll(List.of("--save", "3600 1")); // for CONFIG REWRITE to write
+        return new Training(Kind.SERVER, arguments, process -> {
             TrainingClient.awaitPong(process, port);
             exerciseServer(port);
             exerciseHotPaths(port);
             List<String> otherArguments = new ArrayList<>(serverArguments(otherPort));
             otherArguments.addAll(List.of("--replicaof", "127.0.0.1 " + port));
-            Process other = start.start(Kind.SERVER, List.of(), otherArguments);
+            Process other = startServer(otherArguments);
             try {
                 TrainingClient.awaitPong(other, otherPort);
                 TrainingClient.work(port, WORK_BATCHES);
-                TimeUnit.MILLISECONDS.sleep(2000);
+                swapRoles(port, otherPort);
+                swapRoles(otherPort, port);
                 exerciseRoleChanges(port);
                 exerciseReplica(port, otherPort);
             } finally {
                 end(other);
             }
-            TrainingClient.send(port, "FLUSHALL");
+            TrainingClient.send(port, "REPLICAOF NO ONE", "FLUSHALL");
             exerciseTls(port);
             TrainingClient.awaitWarmUp(port);
         });
@@ -86,23 +89,26 @@ record TrainingWorkload(Path directory, Starter start) {
         TrainingClient.workOnCollections(port, 3 * WORK_BATCHES);
     }
 
-    /** Makes the server do a full sync as a replica and then apply the replication stream. */
+    /** Makes the server do a full sync as a replica and then apply the replication stream. It stays a replica. */
     private static void exerciseReplica(int port, int masterPort) throws IOException, InterruptedException {
         TrainingClient.send(masterPort, "REPLICAOF NO ONE");
         for (int i = 0; i < 2; i++) {
             TrainingClient.send(port, "REPLICAOF NO ONE", "SET own " + i, "REPLICAOF 127.0.0.1 " + masterPort);
-            TimeUnit.MILLISECONDS.sleep(1500);
+            TrainingClient.awaitLink(port);
             TrainingClient.work(masterPort, WORK_BATCHES);
         }
-        TrainingClient.send(port, "REPLICAOF NO ONE");
     }
 
-    /** Makes the server connect to itself over TLS, which runs both sides of a handshake. */
+    /** Makes the server connect to itself over TLS, which runs both sides of a handshake with each library. */
     private void exerciseTls(int port) throws IOException, InterruptedException {
         int tlsPort = TrainingClient.freePort();
         TrainingClient.send(
                 port, "CONFIG SET " + String.join(" ", tlsDirectives(tlsPort)), "REPLICAOF 127.0.0.1 " + tlsPort);
         TimeUnit.MILLISECONDS.sleep(1500);
+        // The directive is refused on a platform without BoringSSL.
+        TrainingClient.send(
+                port, "REPLICAOF NO ONE", "CONFIG SET tls-library boringssl", "REPLICAOF 127.0.0.1 " + tlsPort);
+        TimeUnit.MILLISECONDS.sleep(1000);
         TrainingClient.send(port, "REPLICAOF NO ONE");
     }
 
@@ -124,10 +130,19 @@ record TrainingWorkload(Path directory, Starter start) {
                 "tls-replication yes");
     }
 
-    /** Exercises role changes, so that the first real failover is not slowed by class loading. */
-    private static void exerciseRoleChanges(int port) throws IOException, InterruptedException {
-        TrainingClient.send(port, "SET c 3", "INFO replication", "FAILOVER TIMEOUT 2000");
-        TimeUnit.MILLISECONDS.sleep(1500);
+    private static void swapRoles(int masterPort, int replicaPort) throws IOException, InterruptedException {
+        TrainingClient.awaitLink(replicaPort);
+        TrainingClient.await(
+                "an online replica",
+                () -> String.valueOf(TrainingClient.answer(masterPort, "INFO replication"))
+                        .contains("state=online"));
+        TrainingClient.send(masterPort, "SET c 3", "FAILOVER TO 127.0.0.1 " + replicaPort + " TIMEOUT 60000");
+        TrainingClient.awaitLink(masterPort);
+        TrainingClient.send(masterPort, "CONFIG REWRITE");
+    }
+
+    /** Sends a sentinel's commands, so that the first real failover is not slowed by class loading. */
+    private static void exerciseRoleChanges(int port) throws IOException {
         TrainingClient.send(
                 port,
                 "CLIENT SETNAME x",
@@ -153,26 +168,42 @@ record TrainingWorkload(Path directory, Starter start) {
         });
     }
 
-    /** Runs one manual and one automatic failover over TLS, with a second sentinel to vote. */
+    /** Runs planned and automatic failovers over TLS, with a second sentinel. */
     private void exerciseFailover(int port, int masterPort) throws IOException, InterruptedException {
         List<Process> others = new ArrayList<>();
         try {
-            int plainPort = TrainingClient.freePort();
-            others.add(start.start(Kind.SERVER, List.of(), withTls(serverArguments(plainPort), masterPort)));
-            TrainingClient.awaitPong(others.getFirst(), plainPort);
-            others.add(start.start(Kind.SERVER, List.of(), replicaArguments(masterPort)));
-            others.add(start.start(Kind.SENTINEL, List.of(), sentinelArguments(TrainingClient.freePort(), masterPort)));
-            TimeUnit.MILLISECONDS.sleep(5000);
-            TrainingClient.send(port, "SENTINEL FAILOVER mymaster");
-            TimeUnit.MILLISECONDS.sleep(4000);
+            int plainMasterPort = TrainingClient.freePort();
+            int plainReplicaPort = TrainingClient.freePort();
+            int sentinelPort = TrainingClient.freePort();
+            others.add(startServer(withTls(serverArguments(plainMasterPort), masterPort)));
+            List<String> replicaArguments = withTls(serverArguments(plainReplicaPort), TrainingClient.freePort());
+            replicaArguments.addAll(List.of("--replicaof", "127.0.0.1 " + masterPort));
+            others.add(startServer(replicaArguments));
+            // The trained sentinel then connects with BoringSSL and accepts with the JDK.
+            List<String> sentinelArguments = sentinelArguments(sentinelPort, masterPort);
+            sentinelArguments.addAll(List.of("--tls-library", "jdk"));
+            others.add(start.start(Kind.SENTINEL, List.of(), sentinelArguments));
+            TrainingClient.awaitPong(others.get(1), plainReplicaPort);
+            TrainingClient.awaitPong(others.get(2), sentinelPort);
+            for (int sentinel : List.of(port, sentinelPort)) {
+                TrainingClient.send(sentinel, "SENTINEL DEBUG INFO-PERIOD 500 PUBLISH-PERIOD 500");
+            }
+            FailoverTraining failovers = new FailoverTraining(List.of(port, sentinelPort));
+            failovers.planned();
             exerciseSentinel(port);
-            others.get(1).destroyForcibly();
-            TimeUnit.MILLISECONDS.sleep(3000);
+            failovers.crash(others.get(failovers.masterPort() == masterPort ? 0 : 1));
         } finally {
             for (Process other : others) {
                 end(other);
             }
         }
+    }
+
+    /** Starts a supporting server, whose warm-up would only take CPU time from the training. */
+    private Process startServer(List<String> arguments) throws IOException {
+        List<String> all = new ArrayList<>(arguments);
+        all.addAll(List.of("--warm-up", "no"));
+        return start.start(Kind.SERVER, List.of(), all);
     }
 
     /** Trains a clustered process: most of the standalone workload, plus another member joining. */
@@ -222,17 +253,11 @@ record TrainingWorkload(Path directory, Starter start) {
         return List.of(config.toString());
     }
 
-    private List<String> replicaArguments(int masterPort) throws IOException {
-        List<String> arguments = withTls(serverArguments(TrainingClient.freePort()), TrainingClient.freePort());
-        arguments.addAll(List.of("--replicaof", "127.0.0.1 " + masterPort));
-        return arguments;
-    }
-
     private List<String> sentinelArguments(int port, int masterPort) throws IOException {
         Path config = Files.writeString(
                 directory.resolve("sentinel-" + port + ".conf"),
                 "port " + port + "\nbind 127.0.0.1\ndir " + directory + "\nsentinel monitor mymaster 127.0.0.1 "
-                        + masterPort + " 1\n" + "sentinel down-after-milliseconds mymaster 500\n");
+                        + masterPort + " 2\nsentinel failover-timeout mymaster 10000\n");
         return withTls(List.of(config.toString(), "--sentinel"), TrainingClient.freePort());
     }
 

@@ -137,10 +137,13 @@ public sealed interface CompoundSyntax extends Syntax {
         }
 
         private static RewriteLine line(String start, Limit limit, Limit defaultLimit) {
-            return new RewriteLine(
-                    start + PlainSyntax.Numeric.bytesWithUnit(limit.hardBytes()) + " "
-                            + PlainSyntax.Numeric.bytesWithUnit(limit.softBytes()) + " " + limit.softSeconds(),
-                    !limit.equals(defaultLimit));
+            // Compare the text: linking a record's equals() would stall the first CONFIG REWRITE, during a failover.
+            return new RewriteLine(start + text(limit), !text(limit).equals(text(defaultLimit)));
+        }
+
+        private static String text(Limit limit) {
+            return PlainSyntax.Numeric.bytesWithUnit(limit.hardBytes()) + " "
+                    + PlainSyntax.Numeric.bytesWithUnit(limit.softBytes()) + " " + limit.softSeconds();
         }
     }
 
@@ -280,7 +283,9 @@ public sealed interface CompoundSyntax extends Syntax {
 
         @Override
         public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
-            return value.equals(NONE) ? List.of() : List.of(new RewriteLine(name + " " + show(value), true));
+            return ((Master) value).host() == null
+                    ? List.of()
+                    : List.of(new RewriteLine(name + " " + show(value), true));
         }
 
         @Override

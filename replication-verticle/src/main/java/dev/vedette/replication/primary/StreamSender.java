@@ -79,7 +79,9 @@ final class StreamSender {
     /** Returns the number of unsent bytes that the replica can apply. */
     private long sendable(Replica replica, Backlog.Cursor cursor) {
         Backlog backlog = node.history().backlog();
-        if (ServerVersion.VEDETTE.equals(replica.version) || cursor.remaining() == 0 || backlog == null) {
+        if (replica.version != null && replica.version.product() == ServerVersion.Product.VEDETTE
+                || cursor.remaining() == 0
+                || backlog == null) {
             return cursor.remaining();
         }
         StreamGate gate = replica.gate;
