@@ -298,6 +298,7 @@ class Writer(threading.Thread):
         while self.going_on:
             port = self.find(failed)
             if port is None:
+                failed = None  # a sentinel disconnects the clients of a healthy new master, too
                 time.sleep(0.005)
                 continue
             try:
@@ -348,6 +349,7 @@ class Writer(threading.Thread):
 
     def stop(self):
         self.going_on = False
+        self.stopped_at = time.monotonic()
         self.join(10)
 
     def lost(self, port):
@@ -362,7 +364,7 @@ class Writer(threading.Thread):
         return missing
 
     def longest_pause_ms(self, since):
-        times = [since] + [at for at in self.times if at >= since]  # the pause may start at once
+        times = [since] + [at for at in self.times if at >= since] + [self.stopped_at]  # a pause may be first or last
         return max((b - a for a, b in zip(times, times[1:])), default=NEVER) * 1000
 
 
