@@ -14,7 +14,9 @@ import java.time.Duration;
 public final class BackgroundPace {
 
     private static final Duration SHORTEST_SLEEP = Duration.ofNanos(1);
-    private static final long BURST_NANOS = 300_000;
+
+    /** The shortest sleep lasts about 60 µs, so shorter bursts would slow a snapshot by more than a tenth. */
+    private static final long BURST_NANOS = 800_000;
 
     private long burstBeganNanos = System.nanoTime();
 
