@@ -203,9 +203,11 @@ class DirectionsTest {
             noClasses().should().haveNameMatching("[^$]*(Manager|Helper|Utils?|Common|Misc)");
 
     @ArchTest
-    static final ArchRule onlyDebugSleepSleeps = noClasses()
+    static final ArchRule onlyDebugSleepAndBackgroundPaceSleep = noClasses()
             .that()
             .haveSimpleNameNotEndingWith("DebugCommands")
+            .and()
+            .doNotHaveSimpleName("BackgroundPace")
             .should()
             .callMethodWhere(target(owner(assignableTo(Thread.class))).and(target(nameMatching("sleep"))));
 
