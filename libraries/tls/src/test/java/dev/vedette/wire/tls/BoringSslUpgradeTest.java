@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.vedette.testkit.Certificates;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.pkitesting.CertificateBuilder.Algorithm;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,14 +40,7 @@ class BoringSslUpgradeTest {
         Handshake pair = Handshake.withRetries(ends.server("tls-protocols", protocol), as("client"));
         assertEquals("boringssl boringssl", pair.libraries());
         assertEquals("CN=client", pair.serverSession().getPeerPrincipal().getName());
-        pair.client().writeOutbound(Unpooled.copiedBuffer("PING", StandardCharsets.US_ASCII));
-        pair.transfer();
-        ByteBuf arrived = pair.server().readInbound();
-        assertEquals("PING", arrived.toString(StandardCharsets.US_ASCII));
-        arrived.release();
-        pair.client().close();
-        pair.transfer();
-        assertFalse(pair.server().isOpen());
+        pair.assertCarriesDataAndCloses();
     }
 
     @Test

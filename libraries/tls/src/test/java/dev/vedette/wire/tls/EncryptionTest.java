@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Certificates;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.OpenSsl;
 import java.nio.charset.StandardCharsets;
@@ -53,14 +52,7 @@ class EncryptionTest {
         Handshake pair = Handshake.of(with(library).server(), with(library).server());
         assertEquals("up", pair.outcome());
         assertEquals("TLSv1.3", pair.serverSession().getProtocol());
-        pair.client().writeOutbound(Unpooled.copiedBuffer("PING", StandardCharsets.US_ASCII));
-        pair.transfer();
-        ByteBuf arrived = pair.server().readInbound();
-        assertEquals("PING", arrived.toString(StandardCharsets.US_ASCII));
-        arrived.release();
-        pair.client().close();
-        pair.transfer();
-        assertFalse(pair.server().isOpen());
+        pair.assertCarriesDataAndCloses();
     }
 
     @ParameterizedTest

@@ -1,6 +1,10 @@
 package dev.vedette.wire.tls;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -8,6 +12,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.OpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
+import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLSession;
 
 /** Both ends of an in-memory connection, after a handshake that succeeded or failed. */
@@ -62,6 +67,18 @@ record Handshake(EmbeddedChannel server, EmbeddedChannel client, Future<Channel>
             }
         }
         return moved;
+    }
+
+    /** Asserts that the client's data arrives, and that its close_notify closes the server's end. */
+    void assertCarriesDataAndCloses() {
+        client.writeOutbound(Unpooled.copiedBuffer("PING", StandardCharsets.US_ASCII));
+        transfer();
+        ByteBuf arrived = server.readInbound();
+        assertEquals("PING", arrived.toString(StandardCharsets.US_ASCII));
+        arrived.release();
+        client.close();
+        transfer();
+        assertFalse(server.isOpen());
     }
 
     /** Returns "up", or the reason for the failure. */
