@@ -11,6 +11,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
@@ -132,6 +133,7 @@ final class Families {
             Endpoints endpoints,
             ServerCollation collation,
             Users users,
+            ConfigSaver configSaver,
             Scripting scripting,
             Saving saving,
             AppendOnlyFile appendOnly,
@@ -161,7 +163,7 @@ final class Families {
                 new FunctionCommands(instance.config, dataset.persistence, scripting).family(),
                 List.of(users.command(new AclCommands(users.acl()).command())),
                 new ServerCommands(dataset, clients, () -> flushedAll(saving, snapshots)).family(),
-                new ConfigCommands(instance, dataset, endpoints, users).family(),
+                new ConfigCommands(instance, dataset, endpoints, users, configSaver).family(),
                 new InfoCommands(
                                 instance,
                                 dataset,
@@ -187,7 +189,7 @@ final class Families {
                                 appendOnly,
                                 shutdown,
                                 scripting,
-                                users,
+                                configSaver,
                                 outbox)
                         .family(),
                 new CommandLogCommands(commandLogs).family(),

@@ -13,7 +13,7 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ConfigLine;
-import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
@@ -53,7 +53,6 @@ import dev.vedette.store.stats.ServerStats;
 import dev.vedette.store.sync.FullSync;
 import dev.vedette.store.sync.ReplicationInbox;
 import io.vertx.core.Context;
-import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.util.concurrent.Executor;
 import org.jetbrains.annotations.ApiStatus;
@@ -224,7 +223,9 @@ public final class StoreServer {
         ControlAgent agent =
                 new ControlAgent(instance, dataset, clients, dispatcher, roles, records, snapshotEnvironment);
         control = agent;
-        agent.connect(replicationReports, records, failover, this::rewriteConfig);
+        ConfigSaver configSaver =
+                new ConfigSaver(config, users::describeForRewrite, environment::aside, betweenCommands);
+        agent.connect(replicationReports, records, failover, () -> rewriteConfig(configSaver));
         Runnable endIteration = environment::changed;
         clients.commits.onOpened(endIteration);
         replicasFirst.beforeSending(() -> agent.endIteration(endIteration));
@@ -285,6 +286,7 @@ public final class StoreServer {
                 endpoints,
                 ServerCollation.of(config, environment.locale()),
                 users,
+                configSaver,
                 scripting,
                 saving,
                 appendOnly,
@@ -308,11 +310,10 @@ public final class StoreServer {
         users.load(dispatcher);
     }
 
-    private void rewriteConfig() {
-        try {
-            ConfigRewriter.rewrite(instance.config, users.describeForRewrite());
-        } catch (IOException e) {
-            instance.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE failed: " + ConfigRewriter.reason(e));
+    private void rewriteConfig(ConfigSaver saver) {
+        String reason = saver.save(false);
+        if (reason != null) {
+            instance.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE failed: " + reason);
         }
     }
 

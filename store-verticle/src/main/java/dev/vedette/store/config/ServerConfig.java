@@ -111,6 +111,22 @@ public final class ServerConfig {
         return config;
     }
 
+    /** Returns a copy without listeners, which another thread may read. */
+    ServerConfig copy() {
+        ServerConfig copy = new ServerConfig(workingDirectory);
+        copy.values.putAll(values);
+        copy.userLines.addAll(userLines);
+        copy.renameLines.addAll(renameLines);
+        copy.moduleLines.addAll(moduleLines);
+        copy.sentinelLines.addAll(sentinelLines);
+        copy.included.addAll(included);
+        copy.given.addAll(given);
+        copy.file = file;
+        copy.sentinel = sentinel;
+        copy.savePointsRead = savePointsRead;
+        return copy;
+    }
+
     /** Parses the configuration file again, as a restart without command-line options would. */
     ServerConfig readAgain() throws FatalConfigException {
         return parse(file, "", workingDirectory, sentinel);

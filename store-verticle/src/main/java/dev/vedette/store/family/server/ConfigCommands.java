@@ -14,16 +14,16 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.command.PendingReply;
-import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.instance.Endpoints;
 import dev.vedette.store.instance.Instance;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** CONFIG and its subcommands. */
 public final class ConfigCommands {
@@ -34,9 +34,10 @@ public final class ConfigCommands {
     private final Dataset dataset;
     private final Endpoints endpoints;
     private final Users users;
+    private final ConfigSaver saver;
 
-    /** Creates the commands. {@code users} supplies the user directives for CONFIG REWRITE. */
-    public ConfigCommands(Instance instance, Dataset dataset, Endpoints endpoints, Users users) {
+    public ConfigCommands(Instance instance, Dataset dataset, Endpoints endpoints, Users users, ConfigSaver saver) {
+        this.saver = saver;
         this.instance = instance;
         this.dataset = dataset;
         this.endpoints = endpoints;
@@ -165,14 +166,24 @@ public final class ConfigCommands {
             call.fail("ERR The server is running without a config file");
             return;
         }
-        try {
-            ConfigRewriter.rewrite(instance.config, users.describeForRewrite());
-            instance.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE executed with success.");
-            call.out().ok();
-        } catch (IOException e) {
-            String reason = ConfigRewriter.reason(e);
-            instance.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE failed: " + reason);
-            call.fail("ERR Rewriting config file: " + reason);
+        if (call.mayBlock()) {
+            PendingReply reply = new PendingReply(call, true);
+            saver.saveInBackground(reason -> reply.complete(rewritten(reason)));
+            return;
         }
+        String error = rewritten(saver.save(false));
+        if (error == null) {
+            call.out().ok();
+        } else {
+            call.fail(error);
+        }
+    }
+
+    /** Logs the outcome of a rewrite, and returns its error reply or null. */
+    private @Nullable String rewritten(@Nullable String reason) {
+        instance.log.log(
+                System.Logger.Level.WARNING,
+                reason == null ? "CONFIG REWRITE executed with success." : "CONFIG REWRITE failed: " + reason);
+        return reason == null ? null : "ERR Rewriting config file: " + reason;
     }
 }

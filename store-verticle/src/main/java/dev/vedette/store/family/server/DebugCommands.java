@@ -13,9 +13,8 @@ import dev.vedette.store.client.Watches;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.persistence.Reload;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
@@ -116,7 +115,7 @@ public final class DebugCommands {
             AppendOnlyFile appendOnly,
             Shutdown shutdown,
             Scripting scripting,
-            Users users,
+            ConfigSaver configSaver,
             ReplicationOutbox outbox) {
         this.instance = instance;
         this.dataset = dataset;
@@ -166,7 +165,7 @@ public final class DebugCommands {
             scripting.allowAll(!call.args().is(2, "0"));
             call.out().ok();
         });
-        sub("config-rewrite-force-all", 2, 2, call -> rewriteConfig(call, users));
+        sub("config-rewrite-force-all", 2, 2, call -> rewriteConfig(call, configSaver));
         sub("change-repl-id", 2, 2, call -> changeReplicationId(call, outbox));
     }
 
@@ -351,16 +350,16 @@ public final class DebugCommands {
         call.out().ok();
     }
 
-    private void rewriteConfig(Call call, Users users) {
+    private void rewriteConfig(Call call, ConfigSaver saver) {
         if (instance.config.file() == null) {
             call.fail("ERR CONFIG-REWRITE-FORCE-ALL failed: No such file or directory");
             return;
         }
-        try {
-            ConfigRewriter.rewriteAll(instance.config, users.describeForRewrite());
+        String reason = saver.save(true);
+        if (reason == null) {
             call.out().ok();
-        } catch (java.io.IOException e) {
-            call.fail("ERR CONFIG-REWRITE-FORCE-ALL failed: " + ConfigRewriter.reason(e));
+        } else {
+            call.fail("ERR CONFIG-REWRITE-FORCE-ALL failed: " + reason);
         }
     }
 
