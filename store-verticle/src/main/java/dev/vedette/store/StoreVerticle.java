@@ -24,6 +24,7 @@ import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.heap.CompactionPolicy;
 import dev.vedette.store.session.Session;
 import dev.vedette.store.sync.ReplicationInbox;
+import dev.vedette.store.thread.Doorbell;
 import dev.vedette.store.thread.NestedIteration;
 import dev.vedette.store.thread.Scheduling;
 import dev.vedette.syntax.ByteText;
@@ -46,7 +47,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -270,14 +271,18 @@ public final class StoreVerticle extends VerticleBase {
         }
     }
 
-    /** Takes the changes now, or after the delay of a group commit. Vert.x's own timers count in milliseconds. */
+    /**
+     * Takes the changes now, or after the delay of a group commit and one more poll of the sockets. The thread parks during
+     * the delay of at most 0.5 ms. With a timer, every request would wake it, which costs more than the command itself.
+     */
     private void endBatch() {
         long delayNanos = server().dataset.gate.groupCommit.delayNanos(System.nanoTime());
         if (delayNanos == 0) {
             takeChanges();
         } else {
             ContextInternal loop = (ContextInternal) context;
-            var _ = loop.nettyEventLoop().schedule(() -> loop.dispatch(takeChanges), delayNanos, TimeUnit.NANOSECONDS);
+            LockSupport.parkNanos(delayNanos);
+            Doorbell.runNextIteration(loop.nettyEventLoop(), () -> loop.dispatch(takeChanges));
         }
     }
 

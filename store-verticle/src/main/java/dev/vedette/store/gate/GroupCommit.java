@@ -14,8 +14,11 @@ public final class GroupCommit {
 
     private static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** A client is busy if its next reply is held within this time after the release of the previous one. */
-    private static final long BUSY_NANOS = TimeUnit.MICROSECONDS.toNanos(1500);
+    /**
+     * A client is busy if its next reply is held within this time after the release of the previous one. It allows for a
+     * client process that serves many connections in turn.
+     */
+    private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
     private static final int BUSY_CLIENTS_MIN = 16;
     private static final int BATCHES_PER_CYCLE = 3;

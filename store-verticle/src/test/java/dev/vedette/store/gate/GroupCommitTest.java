@@ -52,7 +52,7 @@ class GroupCommitTest {
 
     @Test
     void clientsThatPauseNeverWait() {
-        write(50, 2500, 50);
+        write(50, 5000, 50);
         assertEquals(0, intervalMicros());
     }
 
