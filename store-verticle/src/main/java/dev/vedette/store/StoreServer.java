@@ -225,11 +225,15 @@ public final class StoreServer {
         control = agent;
         ConfigSaver configSaver =
                 new ConfigSaver(config, users::describeForRewrite, environment::aside, betweenCommands);
-        agent.connect(replicationReports, records, failover, () -> rewriteConfig(configSaver));
+        agent.connect(
+                replicationReports, records, failover, () -> configSaver.saveInBackground(this::logRewriteFailure));
         Runnable endIteration = environment::changed;
         clients.commits.onOpened(endIteration);
         replicasFirst.beforeSending(() -> agent.endIteration(endIteration));
-        shutdown.onSaved(agent::shutDown);
+        shutdown.onSaved(() -> {
+            logRewriteFailure(configSaver.finish());
+            agent.shutDown();
+        });
         OtherServers otherServers = environment.otherServers();
         datasetLoader = new DatasetLoader(
                 instance,
@@ -310,8 +314,7 @@ public final class StoreServer {
         users.load(dispatcher);
     }
 
-    private void rewriteConfig(ConfigSaver saver) {
-        String reason = saver.save(false);
+    private void logRewriteFailure(@Nullable String reason) {
         if (reason != null) {
             instance.log.log(System.Logger.Level.WARNING, "CONFIG REWRITE failed: " + reason);
         }

@@ -22,6 +22,8 @@ public final class ConfigSaver {
     private final Executor workers;
     private final Executor loop;
     private long requests;
+    /** The newest background request, until its outcome is known. */
+    private @Nullable Request pending;
     /** The number of the request that the file reflects. Guarded by {@code this}. */
     private long saved;
 
@@ -46,6 +48,7 @@ public final class ConfigSaver {
     /** Saves the current settings on a worker thread. {@code done} receives null or the reason, on the event loop. */
     public void saveInBackground(Consumer<@Nullable String> done) {
         Request request = request(false);
+        pending = request;
         workers.execute(() -> {
             String reason;
             try {
@@ -54,8 +57,18 @@ public final class ConfigSaver {
                 reason = e.toString(); // the client must not wait forever
             }
             String outcome = reason;
-            loop.execute(() -> done.accept(outcome));
+            loop.execute(() -> {
+                if (pending != null && pending.number == request.number) {
+                    pending = null;
+                }
+                done.accept(outcome);
+            });
         });
+    }
+
+    /** Blocks until no background save is left, so that the process may exit. Returns null or the reason for a failure. */
+    public @Nullable String finish() {
+        return pending == null ? null : write(pending);
     }
 
     private Request request(boolean withDefaults) {
@@ -63,7 +76,7 @@ public final class ConfigSaver {
     }
 
     private synchronized @Nullable String write(Request request) {
-        if (request.number < saved) {
+        if (request.number <= saved) {
             return null;
         }
         try {

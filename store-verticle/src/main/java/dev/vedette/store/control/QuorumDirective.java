@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps {@code write-quorum}, the configuration file and the map in agreement. */
 final class QuorumDirective {
 
-    /** The rewrite blocks the event loop, so it waits until the replicas and clients have reconnected. */
+    /** The rewrite competes for the CPU and the disk, so it waits until the replicas and clients have reconnected. */
     private static final long REWRITE_DELAY_MILLIS = 500;
 
     private final Instance instance;

@@ -1,6 +1,7 @@
 package dev.vedette.store.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.io.IOException;
@@ -63,6 +64,28 @@ class ConfigSaverTest {
         workers.removeLast().run();
         assertEquals("timeout 4", savedLine());
         assertEquals(List.of("OK", "OK"), outcomes);
+    }
+
+    @Test
+    void aShutdownCompletesTheSaveThatNoWorkerHasStarted() throws IOException {
+        saveInBackground("2");
+        config.assign("timeout", "3");
+        assertNull(saver.finish());
+        assertEquals("timeout 2", savedLine());
+        Files.delete(file);
+        workers.remove().run();
+        assertFalse(Files.exists(file), "the worker must not write while the process exits");
+    }
+
+    @Test
+    void aShutdownDoesNotRepeatASaveThatFailed() throws IOException {
+        Files.delete(file);
+        Files.createDirectory(file);
+        saveInBackground("2");
+        workers.remove().run();
+        Files.delete(file);
+        assertNull(saver.finish());
+        assertFalse(Files.exists(file));
     }
 
     @Test
