@@ -32,6 +32,7 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
             # redis-benchmark sends up to one more pipeline per client than requested, so RPOP needs spare elements.
             throughput.prepare(server, command, depth, VALUE_BYTES, count, plan.rounds + 1)
         for server in turns(masters, plan.rounds):
+            pool.await_idle()
             rate, cpu = throughput.run(server, command, depth, VALUE_BYTES, count, keys=keys)
             results.add(case, f"{command.upper()}, {pipelining(depth)}", server.name, {RATE: rate, CPU: cpu})
         for server in masters:

@@ -130,5 +130,6 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
                 for group in groups:
                     run(workload, group, depth, plan.requests(workload.requests[depth] // 2, depth), keys)
                 for group in turns(groups, plan.rounds):
+                    pool.await_idle()
                     metrics = run(workload, group, depth, plan.requests(workload.requests[depth], depth), keys)
                     results.add(case, f"{workload.title}, {pipelining(depth)}", group[0].name, metrics)
