@@ -165,7 +165,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${jvm.flags} ${unit.test.jit} -Xmx2g -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>${jvm.flags} ${unit.test.jit} -XX:+UseSerialGC -Xmx2g -XX:+EnableDynamicAgentLoading</argLine>
             <includes><include>**/*Test.java</include></includes>
             <failIfNoTests>false</failIfNoTests>
           </configuration>

@@ -15,7 +15,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -23,7 +22,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.vedette.syntax.Decimals;
 import io.vertx.core.Deployable;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 /** Who may know whom: between modules, and inside each. */
 @AnalyzeClasses(packages = "dev.vedette", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -38,9 +36,8 @@ class DirectionsTest {
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
 
     /** Without classes every rule holds. */
-    @Test
-    void allModulesAreLookedAt() {
-        JavaClasses classes = new ClassFileImporter().importPackages("dev.vedette");
+    @ArchTest
+    static void allModulesAreLookedAt(JavaClasses classes) {
         for (String part : List.of(STORE, REPLICATION, SENTINEL, CONSOLE, LIBRARIES, LAUNCHER, DECIDE)) {
             assertTrue(classes.that(resideInAPackage(part)).size() > 5, part);
         }

@@ -25,9 +25,6 @@ public final class Node implements AutoCloseable {
         SENTINEL
     }
 
-    /** A short-lived server spends a third of its CPU time in the optimizing compiler, and gains nothing from it. */
-    private static final String QUICK_JIT = "-XX:TieredStopAtLevel=1";
-
     private final Maker maker;
     private String program;
     private final Kind kind;
@@ -84,7 +81,6 @@ public final class Node implements AutoCloseable {
         }
         process = Program.of(program, "node.conf", List.of(arguments))
                 .in(home)
-                .javaOptions(QUICK_JIT)
                 .env(environment)
                 .start(file("log"), file("stderr"));
     }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class Program {
 
     private static final String JAVA_OPTIONS = "VEDETTE_JAVA_OPTS";
+    /** A short-lived server spends a third of its CPU time in the optimizing compiler, and gains nothing from it. */
+    private static final String QUICK_JIT = "-XX:TieredStopAtLevel=1";
 
     /** The outcome of a process that has exited. */
     public record Result(int status, String out, String err) {
@@ -32,7 +34,7 @@ public final class Program {
     private final List<String> command = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
     private @Nullable Path directory;
-    private String javaOptions = "";
+    private String javaOptions = QUICK_JIT;
     private String input = "";
 
     private Program(Object... arguments) {
@@ -86,7 +88,7 @@ public final class Program {
         return this;
     }
 
-    /** Sets JVM options for a program in bin/. */
+    /** Sets JVM options for a program in bin/, in place of the one that turns off the optimizing compiler. */
     public Program javaOptions(String options) {
         javaOptions = options;
         return this;

@@ -101,12 +101,7 @@ final class GeneratedDeployment implements AutoCloseable {
     }
 
     private void run(int port, Object... command) throws IOException {
-        processes.put(
-                port,
-                Program.of(command)
-                        .in(home(port))
-                        .javaOptions("-XX:TieredStopAtLevel=1")
-                        .start());
+        processes.put(port, Program.of(command).in(home(port)).start());
     }
 
     private Path home(int port) throws IOException {

@@ -94,7 +94,7 @@ final class ManagedCluster implements AutoCloseable {
 
     /** Prepares {@code vedette cluster} as a process. */
     Program tool(Object... arguments) {
-        return Program.bin("vedette", "cluster", words(arguments)).javaOptions("-XX:TieredStopAtLevel=1");
+        return Program.bin("vedette", "cluster", words(arguments));
     }
 
     /** Runs the tool in this JVM, which is faster. It must exit with this status and print this text. */
