@@ -231,9 +231,23 @@ final class AofAppender implements ChangeStream.Recorder {
 
     void deleteReplaced() {
         AofWriter running = writer;
-        if (running != null && !config.getBool("aof-disable-auto-gc")) {
-            running.submit(AofFiles::deleteReplaced, logFailure("Could not delete replaced AOF files: "));
+        if (running != null) {
+            running.submit(deletion(), ignored -> {});
         }
+    }
+
+    /** Returns a task that deletes the files that rewrites have replaced. It logs a failure instead of throwing it. */
+    AofWriter.Task deletion() {
+        if (config.getBool("aof-disable-auto-gc")) {
+            return files -> {};
+        }
+        return files -> {
+            try {
+                files.deleteReplaced();
+            } catch (IOException e) {
+                logFailure("Could not delete replaced AOF files: ").accept(e);
+            }
+        };
     }
 
     private void checkLateness(AofWriter running) {

@@ -204,7 +204,13 @@ final class AofRewriter {
         long[] size = new long[1];
         String temporary = temporaryBase();
         int crc = (int) ended.crc.getValue();
-        appender.writer().submit(files -> size[0] = files.install(ended.id, temporary, crc, ended.isRdb), failure -> {
+        // In one task, so that a backup that waits for the end of the rewrite sees no file disappear.
+        AofWriter.Task deletion = appender.deletion();
+        AofWriter.Task installation = files -> {
+            size[0] = files.install(ended.id, temporary, crc, ended.isRdb);
+            deletion.run(files);
+        };
+        appender.writer().submit(installation, failure -> {
             if (failure != null) {
                 log.log(WARNING, "Could not install the new AOF base file: " + FileErrors.describe(failure));
                 rewriteFailed(failure);
@@ -216,7 +222,6 @@ final class AofRewriter {
             status.lastRewriteFailed = false;
             status.consecutiveFailures = 0;
             log.log(INFO, "Background AOF rewrite finished successfully");
-            appender.deleteReplaced();
             if (status.phase == Phase.NEEDS_BASE && !ended.cancelled && appender.isAppending()) {
                 onBase.run();
             }

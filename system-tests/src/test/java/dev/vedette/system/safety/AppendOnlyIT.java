@@ -2,6 +2,7 @@ package dev.vedette.system.safety;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
@@ -52,6 +53,27 @@ class AppendOnlyIT {
                 server.awaitServing();
                 long there = Long.parseLong(get(server, "counter"));
                 assertTrue(there >= acknowledged.get(), there + " of " + acknowledged);
+            }
+        }
+    }
+
+    @Test
+    void replacedFilesAreGoneWhenARewriteEnds() throws Exception {
+        try (Servers servers = new Servers(folder)) {
+            Node server = servers.start(Maker.VEDETTE, "appendonly yes");
+            try (TestClient client = server.connect()) {
+                for (int round = 0; round < 30; round++) {
+                    client.text("INCR", "counter");
+                    client.text("BGREWRITEAOF");
+                    // Polls without a pause, because the deletion takes about a millisecond.
+                    assertTimeoutPreemptively(Eventually.LIMIT, () -> {
+                        while (client.text("INFO", "persistence").contains("aof_rewrite_in_progress:1")) {
+                            Thread.onSpinWait();
+                        }
+                    });
+                    String manifest = manifest(server);
+                    assertEquals(2, manifest.lines().count(), manifest);
+                }
             }
         }
     }
