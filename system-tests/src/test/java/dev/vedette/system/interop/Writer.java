@@ -10,17 +10,23 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Writes to a node without a pause, on a thread of its own, until it is closed. */
+/**
+ * Writes to a node on its own thread until it is closed. It slows down while the test waits for something else, so
+ * that a replica on a busy machine can catch up.
+ */
 final class Writer implements AutoCloseable {
 
     private static final int BATCH = 32;
-    /** So much that replicas keep up on a slow machine, and the test sees many moments of the transfer. */
-    private static final int PAUSE_MILLIS = 2;
+    private static final int PAUSE_MILLIS_MIN = 2;
+    private static final int PAUSE_MILLIS_MAX = 50;
+    /** The pause after a batch grows by a millisecond for this many commands that the test did not ask for. */
+    private static final int COMMANDS_PER_PAUSE_MILLI = 200;
 
     private final TestClient client;
     private final Load load;
     private final Thread thread = new Thread(this::run, "writer");
     private final AtomicLong written = new AtomicLong();
+    private volatile long wanted;
     private volatile boolean stopping;
     private volatile @Nullable Throwable failure;
 
@@ -38,8 +44,8 @@ final class Writer implements AutoCloseable {
                     batch.addAll(load.next());
                 }
                 send(client, batch);
-                written.addAndGet(batch.size());
-                Thread.sleep(PAUSE_MILLIS);
+                long surplus = written.addAndGet(batch.size()) - wanted;
+                Thread.sleep(Math.clamp(surplus / COMMANDS_PER_PAUSE_MILLI, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX));
             }
         } catch (Exception | AssertionError e) {
             failure = e;
@@ -73,6 +79,7 @@ final class Writer implements AutoCloseable {
     /** Waits until so many more commands were written. */
     void awaitWritten(int commands) {
         long until = written.get() + commands;
+        wanted = until;
         Eventually.match(until + " commands are written", written::get, now -> failure != null || now >= until);
         check();
     }
