@@ -163,8 +163,10 @@ final class AofRewriter {
             return;
         }
         current.cancelled = true;
-        if (current.cancelSnapshot != null) {
+        if (current.cancelSnapshot != null || !current.started) {
             log.log(INFO, "Killing running AOF rewrite child: " + environment.pid());
+        }
+        if (current.cancelSnapshot != null) {
             current.cancelSnapshot.run();
         } else if (!current.started) {
             rewriteEnded();
