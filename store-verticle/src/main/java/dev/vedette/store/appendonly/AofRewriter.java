@@ -163,13 +163,10 @@ final class AofRewriter {
             return;
         }
         current.cancelled = true;
-        if (current.cancelSnapshot != null || !current.started) {
+        Runnable stop = current.started ? current.cancelSnapshot : this::rewriteEnded;
+        if (stop != null) {
             log.log(INFO, "Killing running AOF rewrite child: " + environment.pid());
-        }
-        if (current.cancelSnapshot != null) {
-            current.cancelSnapshot.run();
-        } else if (!current.started) {
-            rewriteEnded();
+            stop.run();
         }
     }
 
