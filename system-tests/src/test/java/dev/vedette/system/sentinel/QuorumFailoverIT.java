@@ -79,6 +79,12 @@ class QuorumFailoverIT {
                                     .toList(),
                             leaders -> leaders.size() == 1)
                     .getFirst();
+            for (Node sentinel : sentinels) {
+                assertEquals(
+                        "OK",
+                        TestClient.text(
+                                sentinel.port(), "SENTINEL", "SET", "group", "down-after-milliseconds", "2000"));
+            }
             leader.signal("KILL");
             master.signal("KILL");
 
@@ -128,7 +134,8 @@ class QuorumFailoverIT {
                 new Node(maker, Node.Kind.SENTINEL, directory.resolve("sentinel" + sentinels.size()), Ports.reserve());
         List<String> lines = new ArrayList<>(List.of(
                 "sentinel monitor group 127.0.0.1 " + master.port() + " 2",
-                "sentinel down-after-milliseconds group 2000"));
+                // Lowered just before the kill, so that a master which is short of CPU is not replaced earlier.
+                "sentinel down-after-milliseconds group 60000"));
         lines.addAll(List.of(more));
         sentinel.configure(lines);
         sentinels.add(sentinel);
