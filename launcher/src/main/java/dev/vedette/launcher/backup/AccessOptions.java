@@ -4,6 +4,7 @@ import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ import picocli.CommandLine.Option;
 
 /** The credentials, TLS settings and timeout for connecting to a server. Names follow redis-cli. */
 public final class AccessOptions {
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** An ACL user, or null for the default user, with its password, or null for none. */
     record Login(@Nullable String user, @Nullable String password) {
@@ -111,10 +114,21 @@ public final class AccessOptions {
         }
         require(argument == null, "specify a password or a password file, not both");
         try {
-            return Files.readString(file).lines().findFirst().orElse("");
+            String first = Files.readString(file).lines().findFirst().orElse("");
+            require(first.indexOf('\0') < 0, notText(file));
+            require(
+                    !first.isEmpty() || Files.readString(file).isBlank(),
+                    "the password must be on the first line of " + file);
+            return first.startsWith(BYTE_ORDER_MARK) ? first.substring(1) : first;
+        } catch (CharacterCodingException invalid) {
+            throw ToolException.usage(notText(file));
         } catch (IOException failure) {
             throw ToolException.failed("cannot read the password file " + file, failure);
         }
+    }
+
+    private static String notText(Path file) {
+        return "the password file " + file + " is not UTF-8 text; save it as UTF-8";
     }
 
     /** Returns null without {@code --tls}. */

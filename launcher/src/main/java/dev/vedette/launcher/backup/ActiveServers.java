@@ -115,7 +115,7 @@ final class ActiveServers {
         }
         Path file = parsed.file() == null ? null : Path.of(Objects.requireNonNull(parsed.file()));
         Path workingDirectory = process.resolve("cwd").toRealPath();
-        return ServerConfig.parse(file, parsed.options() + ServerSettings.NO_LOG_FILE, workingDirectory, false)
+        return ServerConfig.parseForTool(file, parsed.options(), workingDirectory)
                 .directory()
                 .toRealPath();
     }

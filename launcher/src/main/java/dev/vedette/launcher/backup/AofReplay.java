@@ -29,7 +29,8 @@ final class AofReplay {
         copy(reports, Files.createDirectories(directory.resolve("appendonlydir")));
         Path logFile = Files.createFile(directory.resolve("log"));
         ServerConfig config = configuration(reports, target, directory);
-        try (TemporaryServer server = new TemporaryServer(config, logFile)) {
+        try (TemporaryServer server = new TemporaryServer(config, logFile);
+                Progress _ = Progress.of(() -> "Replaying the AOF")) {
             server.await(node -> node.start().compose(loaded -> node.shutdown("TERM")));
         } catch (CompletionException failure) {
             if (failure.getCause() instanceof OutOfMemoryError full) {

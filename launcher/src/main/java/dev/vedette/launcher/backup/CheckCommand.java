@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,7 +26,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Verifies backups, RDB files and append-only files, and optionally cuts a damaged AOF tail.",
-            "With --source, reports what a migration from a running Redis or Valkey would leave behind."
+            "With --source, reports what a migration from a running Redis or Valkey would leave behind.",
+            "With --replicas, compares the data of running servers and names the keys that differ."
         })
 public final class CheckCommand extends Tool {
 
@@ -54,17 +56,37 @@ public final class CheckCommand extends Tool {
                     + " settings and its ACL users. Downloads a snapshot to the temporary directory.")
     private @Nullable String source;
 
+    @Option(
+            names = "--replicas",
+            paramLabel = "HOST:PORT",
+            arity = "1..2",
+            description =
+                    "Compare this master, or each master of this cluster, with its replicas. With a second address, compare"
+                            + " two servers or clusters.")
+    private List<String> compared = List.of();
+
     @Mixin
     private final AccessOptions access = new AccessOptions();
+
+    @Mixin
+    private final SecondAccessOptions secondAccess = new SecondAccessOptions();
 
     /** Instantiated by picocli. */
     public CheckCommand() {}
 
     @Override
     protected int run(PrintWriter out) throws ToolException {
-        AccessOptions.require(paths.isEmpty() != (source == null), "specify either a PATH or --source HOST:PORT");
+        int subjects = (paths.isEmpty() ? 0 : 1) + (source == null ? 0 : 1) + (compared.isEmpty() ? 0 : 1);
+        AccessOptions.require(subjects == 1, "specify either a PATH or --source HOST:PORT or --replicas HOST:PORT");
+        AccessOptions.require(
+                !paths.isEmpty() || (!fix && !force), "--fix and --force do not apply to --source and --replicas");
+        AccessOptions.require(
+                compared.size() == 2 || !secondAccess.isGiven(),
+                "the --second-* options need --replicas with two addresses");
+        if (!compared.isEmpty()) {
+            return compare(out);
+        }
         if (source != null) {
-            AccessOptions.require(!fix && !force, "--fix and --force do not apply to --source");
             return SourceCheck.run(ConnectionOptions.of(source, access), out);
         }
         ServerConfig config = settings.read();
@@ -81,6 +103,19 @@ public final class CheckCommand extends Tool {
             }
         }
         return status;
+    }
+
+    private int compare(PrintWriter out) throws ToolException {
+        AccessOptions.require(compared.size() <= 2, "--replicas takes one or two addresses");
+        Connector.logOnlyWarnings();
+        if (compared.size() == 1) {
+            return ReplicaCheck.run(compared.getFirst(), access, out);
+        }
+        return DataComparison.deployments(
+                                compared.getFirst(), access, compared.getLast(), secondAccess.orElse(access), out)
+                        .isEqual()
+                ? 0
+                : ToolException.DAMAGED;
     }
 
     private int checkOrFix(Path path, ServerConfig config, PrintWriter out) throws IOException, ToolException {
@@ -121,9 +156,14 @@ public final class CheckCommand extends Tool {
     }
 
     private int handle(DataFiles files, FileReport report, Damage damage, PrintWriter out) throws IOException {
+        String verdict = damage.verdict().toUpperCase(Locale.ROOT) + ": ";
+        if (damage.kind() == FileReport.Kind.UNLOADABLE) {
+            out.println(verdict + "the server would not load " + files.path());
+            return ToolException.DAMAGED;
+        }
         String obstacle = TailRepair.obstacle(files, report, damage);
         if (obstacle != null) {
-            out.println("DAMAGED: " + files.path() + " cannot be repaired: " + obstacle
+            out.println(verdict + files.path() + " cannot be repaired: " + obstacle
                     + ". Use a backup or a replica's data.");
             return ToolException.DAMAGED;
         }
@@ -131,7 +171,7 @@ public final class CheckCommand extends Tool {
                 + name(report.file()) + ", from offset " + report.usableBytes();
         boolean needsForce = damage.kind() == FileReport.Kind.UNSUPPORTED;
         if (!fix || (needsForce && !force)) {
-            out.println("DAMAGED: 'vedette check --fix " + (needsForce ? "--force " : "") + files.path()
+            out.println(verdict + "'vedette check --fix " + (needsForce ? "--force " : "") + files.path()
                     + "' would remove " + tail + ".");
             return ToolException.DAMAGED;
         }

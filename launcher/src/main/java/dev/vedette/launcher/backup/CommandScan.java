@@ -25,7 +25,7 @@ final class CommandScan {
     private final Timeline timeline;
 
     private long commands;
-    private long usableBytes;
+    private volatile long usableBytes;
     private int databases;
     private boolean inTransaction;
     private long firstSeconds = Timeline.UNKNOWN;
@@ -45,7 +45,9 @@ final class CommandScan {
     FileReport read(DataFiles.Part part, @Nullable RdbFile preamble) throws IOException {
         usableBytes = preamble == null ? 0 : preamble.bytes();
         databases = preamble == null ? 0 : preamble.databases();
-        try (FileChannel channel = FileChannel.open(part.file())) {
+        try (FileChannel channel = FileChannel.open(part.file());
+                Progress _ = Progress.ofBytes(
+                        "Reading " + DurableFiles.name(part.file()), () -> usableBytes, channel.size())) {
             Damage damage = scan(new AofReader(channel, usableBytes));
             return new FileReport(part, preamble, commands, usableBytes, databases, firstSeconds, lastSeconds, damage);
         }

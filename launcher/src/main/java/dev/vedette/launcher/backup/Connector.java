@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens an authenticated connection to the server that the options select, directly or through Sentinel. */
 public final class Connector implements AutoCloseable {
 
-    private static final int DEFAULT_PORT = 6379;
+    static final int DEFAULT_PORT = 6379;
     private static final int DEFAULT_SENTINEL_PORT = 26379;
     /** Matches HOST or [IPv6] as group 1, and the optional port as group 2. */
     public static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");

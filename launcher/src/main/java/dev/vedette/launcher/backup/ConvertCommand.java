@@ -96,27 +96,32 @@ public final class ConvertCommand extends Tool {
             @Override
             public void omitted(String description) {
                 omitted++;
-                out.println((skipUnsupported ? "SKIPPED: " : "UNSUPPORTED: ") + description);
+                Progress.println(out, (skipUnsupported ? "SKIPPED: " : "UNSUPPORTED: ") + description);
             }
 
             @Override
             public void note(String description) {
-                out.println("NOTE: " + description);
+                Progress.println(out, "NOTE: " + description);
             }
         };
         try (FileChannel from = FileChannel.open(input);
-                FileChannel to = FileChannel.open(partial, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                FileChannel to = FileChannel.open(partial, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                Progress _ = Progress.ofFile("Converting", input, from)) {
+            ServerConfig config = ServerConfig.defaults(DurableFiles.parent(partial));
             DumpConverter converter = new DumpConverter(
-                    ServerConfig.defaults(DurableFiles.parent(partial)),
+                    config,
                     target,
                     (array, offset, length) -> DurableFiles.write(to, ByteBuffer.wrap(array, offset, length)),
                     findings,
                     System.currentTimeMillis());
             RdbReader reader = new RdbReader(RdbSource.of(from));
             reader.read(converter);
-            if (reader.position() < from.size()) {
+            if (Verification.isPreamble(input, reader.position(), config)) {
                 throw ToolException.refused(input + " continues after the RDB data, at offset " + reader.position()
                         + "; if it is an AOF, make a dump of it with 'vedette restore' first");
+            }
+            if (reader.position() < from.size()) {
+                findings.note((from.size() - reader.position()) + " bytes after the RDB data are ignored");
             }
             return converter.keys();
         }

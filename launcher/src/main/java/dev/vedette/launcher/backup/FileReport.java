@@ -1,5 +1,6 @@
 package dev.vedette.launcher.backup;
 
+import dev.vedette.wire.rdb.RdbFormatException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,24 @@ record FileReport(
         @Nullable Damage damage) {
 
     /** The first defect in a file. */
-    record Damage(Kind kind, long offset, String reason) {}
+    record Damage(Kind kind, long offset, String reason) {
+
+        static Damage of(RdbFormatException invalid) {
+            return new Damage(
+                    invalid.isUnsupported() ? Kind.UNLOADABLE : Kind.UNREPAIRABLE,
+                    invalid.offset(),
+                    Verification.reason(invalid));
+        }
+
+        /** Returns {@code damaged} or {@code unsupported}. */
+        String verdict() {
+            return kind == Kind.UNSUPPORTED || kind == Kind.UNLOADABLE ? "unsupported" : "damaged";
+        }
+
+        String describe() {
+            return verdict() + (offset < 0 ? "" : " at offset " + offset) + ": " + reason;
+        }
+    }
 
     /** Determines whether cutting the file can repair it. */
     enum Kind {
@@ -30,12 +48,21 @@ record FileReport(
         COMMANDS,
         /** A well-formed command that the server would reject. */
         UNSUPPORTED,
+        /** A file that is not known to be damaged, but needs another server, other settings or decompression. */
+        UNLOADABLE,
         /** Damaged RDB data or a missing file. */
         UNREPAIRABLE
     }
 
     static FileReport unrepairable(DataFiles.Part part, long offset, String reason) {
-        Damage damage = new Damage(Kind.UNREPAIRABLE, offset, reason);
+        return refused(part, new Damage(Kind.UNREPAIRABLE, offset, reason));
+    }
+
+    static FileReport ofDump(DataFiles.Part part, RdbFile rdb) {
+        return new FileReport(part, rdb, 0, rdb.bytes(), rdb.databases(), Timeline.UNKNOWN, Timeline.UNKNOWN, null);
+    }
+
+    static FileReport refused(DataFiles.Part part, Damage damage) {
         return new FileReport(part, null, 0, 0, 0, Timeline.UNKNOWN, Timeline.UNKNOWN, damage);
     }
 
@@ -46,7 +73,7 @@ record FileReport(
     /** One line for the operator. */
     String summary() {
         if (damage != null) {
-            return file() + ": damaged at offset " + damage.offset() + ": " + damage.reason();
+            return file() + ": " + damage.describe();
         }
         if (rdb != null && commands == 0) {
             return file() + ": " + rdb.summary();

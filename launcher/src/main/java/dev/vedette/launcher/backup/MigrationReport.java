@@ -32,7 +32,7 @@ final class MigrationReport {
 
     /** The text includes names from the source, so control characters are replaced. */
     void print(String label, String text) {
-        out.println(label + ": " + text.replaceAll("\\p{Cntrl}", "?"));
+        Progress.println(out, label + ": " + text.replaceAll("\\p{Cntrl}", "?"));
     }
 
     /** Prints the verdict and returns the exit status. */

@@ -13,6 +13,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An RDB file that {@link RdbScan} has verified.
@@ -22,6 +24,8 @@ import java.util.List;
  * @param createdSeconds Unix time of the snapshot, or {@link Timeline#UNKNOWN}
  * @param databases the highest database number plus one
  * @param replicationFields the auxiliary fields that hold the replication ID and offset, in file order
+ * @param libraries the source of each function library, one byte per char
+ * @param remarks oddities that do not prevent loading
  */
 record RdbFile(
         Path path,
@@ -31,7 +35,9 @@ record RdbFile(
         long createdSeconds,
         long keys,
         int databases,
-        List<Range> replicationFields) {
+        List<Range> replicationFields,
+        List<String> libraries,
+        List<String> remarks) {
 
     static final int CHECKSUM_SINCE_VERSION = 5;
     private static final int BUFFER_BYTES = 256 * 1024;
@@ -42,7 +48,22 @@ record RdbFile(
     String summary() {
         return "RDB version " + version + ", " + keys + (keys == 1 ? " key" : " keys")
                 + (createdSeconds == Timeline.UNKNOWN ? "" : ", created " + Timeline.format(createdSeconds))
-                + (checksum == 0 ? ", no checksum" : ", checksum verified");
+                + (checksum == 0 ? ", no checksum" : ", checksum verified")
+                + remarks.stream().map(remark -> "; " + remark).collect(Collectors.joining());
+    }
+
+    RdbFile withRemark(String remark) {
+        return new RdbFile(
+                path,
+                version,
+                bytes,
+                checksum,
+                createdSeconds,
+                keys,
+                databases,
+                replicationFields,
+                libraries,
+                Stream.concat(remarks.stream(), Stream.of(remark)).toList());
     }
 
     /** Stores a checksum in a file from a server with {@code rdbchecksum no}. */
@@ -60,7 +81,8 @@ record RdbFile(
     /** Writes a copy that has no replication position, so a server that loads it starts a new replication history. */
     void copyWithoutReplicationId(Path target) throws IOException {
         try (Source source = new Source(path);
-                FileChannel out = FileChannel.open(target, CREATE_NEW, WRITE)) {
+                FileChannel out = FileChannel.open(target, CREATE_NEW, WRITE);
+                Progress _ = Progress.ofBytes("Copying " + DurableFiles.name(path), out::position, bytes)) {
             long[] crc = {0};
             RdbSink copy = (array, offset, length) -> {
                 crc[0] = Crc64.update(crc[0], array, offset, length);

@@ -52,7 +52,7 @@ public final class RdbKeys extends RdbScan {
             new RdbKeys().read(channel, receiver);
         } catch (RdbFormatException invalid) {
             throw ToolException.damaged(
-                    file + " is damaged at offset " + invalid.offset() + ": " + Verification.reason(invalid));
+                    file + " is " + FileReport.Damage.of(invalid).describe());
         } catch (IOException failure) {
             throw ToolException.failed("cannot read " + file, failure);
         }

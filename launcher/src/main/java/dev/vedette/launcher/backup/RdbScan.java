@@ -18,6 +18,7 @@ import java.util.List;
 class RdbScan implements RdbVisitor {
 
     private final List<RdbFile.Range> replicationFields = new ArrayList<>();
+    private final List<String> libraries = new ArrayList<>();
     private boolean inReplicationField;
     private long createdSeconds = Timeline.UNKNOWN;
     private long keys;
@@ -31,9 +32,15 @@ class RdbScan implements RdbVisitor {
      * @throws dev.vedette.wire.rdb.RdbFormatException if it is damaged
      */
     static RdbFile read(Path file) throws IOException {
+        return read(file, true);
+    }
+
+    /** Like {@link #read(Path)}. A checksum that is not verified counts as absent. */
+    static RdbFile read(Path file, boolean verifyChecksum) throws IOException {
         RdbScan scan = new RdbScan();
-        try (FileChannel channel = FileChannel.open(file)) {
-            RdbReader reader = new RdbReader(RdbSource.of(channel));
+        try (FileChannel channel = FileChannel.open(file);
+                Progress _ = Progress.ofFile("Reading", file, channel)) {
+            RdbReader reader = new RdbReader(RdbSource.of(channel), verifyChecksum);
             for (long from = 0; reader.next(scan); from = reader.position()) {
                 if (scan.inReplicationField) {
                     scan.replicationFields.add(new RdbFile.Range(from, reader.position()));
@@ -41,7 +48,7 @@ class RdbScan implements RdbVisitor {
                 }
             }
             ByteBuffer checksum = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-            if (reader.version() >= RdbFile.CHECKSUM_SINCE_VERSION) {
+            if (verifyChecksum && reader.version() >= RdbFile.CHECKSUM_SINCE_VERSION) {
                 channel.read(checksum, reader.position() - Long.BYTES);
             }
             return new RdbFile(
@@ -52,7 +59,9 @@ class RdbScan implements RdbVisitor {
                     scan.createdSeconds,
                     scan.keys,
                     scan.databases,
-                    scan.replicationFields);
+                    scan.replicationFields,
+                    scan.libraries,
+                    List.of());
         }
     }
 
@@ -63,6 +72,11 @@ class RdbScan implements RdbVisitor {
         if (field.equals("ctime")) {
             createdSeconds = Timeline.seconds(ByteText.of(value));
         }
+    }
+
+    @Override
+    public void function(byte[] code) {
+        libraries.add(ByteText.of(code));
     }
 
     @Override

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 public final class ServerConnection implements AutoCloseable {
 
     private static final int CHUNKS_AHEAD = 16;
-    private static final int REPLY_BYTES_MAX = 64 << 20;
-    private static final int REPLY_PARTS_MAX = 100_000;
+    private static final int REPLY_BYTES_MAX = RespDecoder.DEFAULT_BULK_BYTES_MAX;
+    private static final int REPLY_PARTS_MAX = 4_000_000;
 
     private final NetSocket socket;
     private final String address;

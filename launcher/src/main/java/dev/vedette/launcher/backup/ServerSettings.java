@@ -12,9 +12,6 @@ import picocli.CommandLine.Option;
 /** The options that describe the server whose data files a command works on. */
 final class ServerSettings {
 
-    /** Parsing a configuration would otherwise create its log file, owned by the user who runs the tool. */
-    static final String NO_LOG_FILE = "\nlogfile \"\"\n";
-
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -41,16 +38,15 @@ final class ServerSettings {
 
     /** The server's configuration. Without a file, any number of databases is allowed. */
     ServerConfig read() throws ToolException {
-        String overrides = NO_LOG_FILE
-                + (file == null ? "databases " + Integer.MAX_VALUE + "\n" : "")
+        String overrides = (file == null ? "databases " + Integer.MAX_VALUE + "\n" : "")
                 + directive("dbfilename", dbFileName)
                 + directive("appenddirname", appendDirName)
                 + directive("appendfilename", appendFileName);
         try {
-            return ServerConfig.parse(file, overrides, BytePath.workingDirectory(), false);
+            return ServerConfig.parseForTool(file, overrides, BytePath.workingDirectory());
         } catch (FatalConfigException invalid) {
-            throw ToolException.usage(
-                    "invalid configuration: " + ByteText.decode(invalid.text()).strip());
+            throw ToolException.usage("invalid configuration" + (file == null ? "" : " in " + file) + ": "
+                    + ByteText.decode(invalid.text()).strip());
         }
     }
 

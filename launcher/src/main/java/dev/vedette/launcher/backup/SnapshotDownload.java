@@ -9,7 +9,6 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,9 +40,10 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             throws IOException, ToolException {
         SnapshotDownload download = new SnapshotDownload();
         try (FileChannel channel = FileChannel.open(
-                file,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+                        file,
+                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                Progress _ = Progress.ofTransfer(server, channel)) {
             download.receive(server, channel, follow);
         }
         RdbFile rdb = verify(file, server);
@@ -54,7 +54,9 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
 
     /** Writes the snapshot to the file without verifying it. Throws like {@link #to}. */
     static void run(ServerConnection server, FileChannel file) throws IOException, ToolException {
-        new SnapshotDownload().receive(server, file, false);
+        try (Progress _ = Progress.ofTransfer(server, file)) {
+            new SnapshotDownload().receive(server, file, false);
+        }
     }
 
     public long keys() {
@@ -72,15 +74,11 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     }
 
     private static RdbFile verify(Path partial, ServerConnection server) throws IOException, ToolException {
-        String damaged = "the snapshot from " + server.address() + " is damaged at offset ";
         try {
-            RdbFile rdb = RdbScan.read(partial);
-            if (rdb.bytes() != Files.size(partial)) {
-                throw ToolException.damaged(damaged + rdb.bytes() + ": unexpected bytes after the end of the RDB data");
-            }
-            return rdb;
+            return RdbScan.read(partial);
         } catch (RdbFormatException invalid) {
-            throw ToolException.damaged(damaged + invalid.offset() + ": " + Verification.reason(invalid));
+            throw ToolException.damaged("the snapshot from " + server.address() + " is "
+                    + FileReport.Damage.of(invalid).describe());
         }
     }
 

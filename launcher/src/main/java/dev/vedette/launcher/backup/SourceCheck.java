@@ -13,7 +13,6 @@ import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -54,16 +53,14 @@ final class SourceCheck {
     /** Prints the report and returns the exit status. */
     static int run(ConnectionOptions options, PrintWriter out) throws ToolException {
         options.validate();
-        Path temporary = Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
+
         try (Connector connector = new Connector(options);
                 ServerConnection source = connector.open();
-                Staging staging = Staging.in(temporary, "check")) {
-            Path directory = Files.createDirectory(staging.file("server"));
-            ServerConfig config = ServerConfig.of(directory, "port 0", "save \"\"");
-            try (TemporaryServer vedette = new TemporaryServer(config, Files.createFile(staging.file("log")))) {
+                Staging staging = Staging.temporary("check")) {
+            try (TemporaryServer vedette = TemporaryServer.empty(staging)) {
                 vedette.await(ServerNode::start);
                 MigrationReport report = new MigrationReport(out);
-                new SourceCheck(source, vedette, directory, report).checkAll(staging.file("snapshot"));
+                new SourceCheck(source, vedette, staging.file(""), report).checkAll(staging.file("snapshot"));
                 return report.finish(source.address());
             }
         } catch (IOException failure) {
@@ -115,7 +112,9 @@ final class SourceCheck {
             }
         }
         if (info.number("cluster_enabled", 0) != 0) {
-            report.problem("the source is a cluster node, and Vedette has no cluster mode");
+            report.note(
+                    "the source is a cluster node, and only this node was checked; check each master, then copy the data with"
+                            + " 'vedette cluster import TARGET --from " + source.address() + "'");
         }
         if (info.text("role").equals("slave")) {
             report.note("the source is a replica, so the commands of its master's clients were not checked");

@@ -45,7 +45,8 @@ final class SourceData extends ValueBuilder {
 
     static void check(Path snapshot, ServerConfig defaults, TemporaryServer vedette, MigrationReport report)
             throws IOException {
-        try (FileChannel channel = FileChannel.open(snapshot)) {
+        try (FileChannel channel = FileChannel.open(snapshot);
+                Progress _ = Progress.ofFile("Reading", snapshot, channel)) {
             new RdbReader(RdbSource.of(channel)).read(new SourceData(defaults, vedette, report));
         } catch (RdbFormatException invalid) {
             report.problem("Vedette cannot load the snapshot: " + Verification.reason(invalid));

@@ -31,6 +31,11 @@ public final class Staging implements AutoCloseable {
         return staging;
     }
 
+    /** Creates the directory in TMPDIR, for files that have no destination. */
+    static Staging temporary(String command) throws IOException {
+        return in(Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"))), command);
+    }
+
     public Path file(String name) {
         return directory.resolve(name);
     }

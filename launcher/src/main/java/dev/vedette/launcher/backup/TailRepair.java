@@ -20,7 +20,7 @@ final class TailRepair {
 
     /** Returns the reason why cutting the damaged file would not leave a past state of the data, or null if it would. */
     static @Nullable String obstacle(DataFiles files, FileReport damaged, Damage damage) throws IOException {
-        if (damage.kind() == Kind.UNREPAIRABLE) {
+        if (damage.kind() == Kind.UNREPAIRABLE || damage.kind() == Kind.UNLOADABLE) {
             return "only a damaged tail of AOF commands can be cut";
         }
         if (damaged.part().isBase() && name(damaged.file()).contains(".base.")) {

@@ -4,6 +4,7 @@ import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.ServerNode;
+import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.resp.Reply;
@@ -13,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +39,13 @@ final class TemporaryServer implements AutoCloseable {
         ProcessLog.onFailure(failure::completeExceptionally);
         node = ServerNode.of(
                 vertx, config, log, status -> failure.completeExceptionally(new IOException("the server exited")));
+    }
+
+    /** Creates a server without data or sockets in the staging directory, without starting it. */
+    static TemporaryServer empty(Staging staging) throws IOException, FatalConfigException {
+        Path directory = Files.createDirectory(staging.file("server"));
+        return new TemporaryServer(
+                ServerConfig.of(directory, "port 0", "save \"\""), Files.createFile(staging.file("log")));
     }
 
     /**

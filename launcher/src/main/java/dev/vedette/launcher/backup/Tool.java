@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
             "0:Success",
-            "1:The data is damaged, or a migration source has problems",
+            "1:The data is damaged, unsupported or different, or a migration source has problems",
             "2:Invalid arguments",
             "3:A file, network or server error",
             "4:Refused as unsafe or impossible; nothing was changed"

@@ -2,18 +2,29 @@ package dev.vedette.launcher.backup;
 
 import static dev.vedette.launcher.backup.DurableFiles.name;
 
+import dev.vedette.launcher.backup.FileReport.Damage;
+import dev.vedette.launcher.backup.FileReport.Kind;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.snapshot.DumpVerifier;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.rdb.RdbFormatException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies the files of a data set without changing them. */
 final class Verification {
+
+    /** The first bytes of compressed files, in hexadecimal. */
+    private static final Map<String, String> COMPRESSIONS = Map.of(
+            "1f8b08", "gzip", "28b52f", "zstd", "fd377a", "xz", "425a68", "bzip2", "504b03", "zip", "04224d", "lz4");
 
     private Verification() {}
 
@@ -35,24 +46,90 @@ final class Verification {
         if (Files.notExists(file) || Files.isDirectory(file)) {
             return FileReport.unrepairable(part, 0, "the manifest lists this file, but it is missing");
         }
+        String compression = COMPRESSIONS.get(HexFormat.of().formatHex(bytesAt(file, 0, 3)));
+        if (compression != null) {
+            return FileReport.refused(
+                    part,
+                    new Damage(
+                            Kind.UNLOADABLE,
+                            -1,
+                            "the file is compressed with " + compression + "; decompress it first"));
+        }
         if (!part.isBase() || !startsWithRdb(file, listed)) {
             return new CommandScan(config, timeline).read(part, null);
         }
         RdbFile rdb;
         try {
-            rdb = RdbScan.read(file);
+            rdb = scan(file, config);
         } catch (RdbFormatException invalid) {
-            return FileReport.unrepairable(part, invalid.offset(), reason(invalid));
+            boolean isOtherFile = invalid.kind() == RdbFormatException.Kind.SIGNATURE
+                    && !listed
+                    && !name(file).contains(".rdb");
+            return FileReport.refused(
+                    part,
+                    isOtherFile
+                            ? new Damage(Kind.UNLOADABLE, -1, "no RDB signature and no AOF commands")
+                            : Damage.of(invalid));
         }
-        DumpVerifier.Problem problem = DumpVerifier.verify(file, config);
-        if (problem != null) {
-            return FileReport.unrepairable(part, problem.offset(), problem.reason());
-        }
-        if (name(file).endsWith(".rdb") && Files.size(file) > rdb.bytes()) {
-            return FileReport.unrepairable(part, rdb.bytes(), "unexpected bytes after the end of the RDB data");
+        Damage refusal = loaderRefusal(rdb, config);
+        if (refusal != null) {
+            return FileReport.refused(part, refusal);
         }
         timeline.snapshot(rdb.createdSeconds());
-        return new CommandScan(config, timeline).read(part, rdb);
+        if (listed || isPreamble(file, rdb.bytes(), config)) {
+            return new CommandScan(config, timeline).read(part, rdb);
+        }
+        long padding = Files.size(file) - rdb.bytes();
+        return FileReport.ofDump(
+                part, padding == 0 ? rdb : rdb.withRemark(padding + " bytes after the RDB data are ignored"));
+    }
+
+    private static RdbFile scan(Path file, ServerConfig config) throws IOException {
+        try {
+            return RdbScan.read(file);
+        } catch (RdbFormatException invalid) {
+            if (invalid.kind() != RdbFormatException.Kind.CHECKSUM || config.getBool("rdbchecksum")) {
+                throw invalid;
+            }
+            return RdbScan.read(file, false)
+                    .withRemark("WARNING: the stored checksum is wrong, which 'rdbchecksum no' ignores");
+        }
+    }
+
+    /** Runs the checks that a server applies before it replaces its data with a dump. */
+    private static @Nullable Damage loaderRefusal(RdbFile rdb, ServerConfig config) throws IOException {
+        try (FileChannel channel = FileChannel.open(rdb.path());
+                Progress _ = Progress.ofFile("Verifying", rdb.path(), channel)) {
+            DumpVerifier.Problem problem = DumpVerifier.verify(channel, config);
+            if (problem != null) {
+                return new Damage(
+                        problem.isDamage() ? Kind.UNREPAIRABLE : Kind.UNLOADABLE, problem.offset(), problem.reason());
+            }
+        }
+        String error = LibraryCheck.firstError(rdb.libraries());
+        return error == null ? null : new Damage(Kind.UNLOADABLE, -1, error);
+    }
+
+    /**
+     * Returns whether a server would replay the bytes after the file's RDB data as commands. It does so in an AOF, and ignores them
+     * in a dump. The content decides only if the name does not.
+     */
+    static boolean isPreamble(Path file, long rdbBytes, ServerConfig config) throws IOException {
+        String next = ByteText.of(bytesAt(file, rdbBytes, 16));
+        String name = ByteText.encode(name(file));
+        if (next.isEmpty() || name.endsWith(".rdb") || name.equals(config.getString("dbfilename"))) {
+            return false;
+        }
+        return name.contains(".aof")
+                || name.equals(config.getString("appendfilename"))
+                || next.matches("(?s)(\\*\\d+\r\n|#[A-Z]).*");
+    }
+
+    private static byte[] bytesAt(Path file, long offset, int count) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(offset);
+            return in.readNBytes(count);
+        }
     }
 
     /** Also uses the name, so that an empty or overwritten RDB file does not pass for an AOF with a damaged tail. */

@@ -143,4 +143,13 @@ class BackupIT {
         redis.signal("STOP");
         backup("-p", redis.port(), "--timeout", 3).expect(3, "no data received for 3 s");
     }
+
+    @Test
+    void checkCompilesFunctionLibrariesAsTheServerDoes() throws Exception {
+        String library = "#!lua name=l\nredis.register_function('f', function() end)";
+        String dump = "REDIS0010\365" + (char) library.length() + library + "\377" + "\0".repeat(8);
+        Run.vedette(scratch, "check", Samples.write(file, dump)).expect(0, "OK");
+        Run.vedette(scratch, "check", Samples.write(file, dump.replace("end", "dne")))
+                .expect(1, "unsupported", "does not load");
+    }
 }

@@ -8,9 +8,14 @@ import static dev.vedette.launcher.backup.Samples.rdb;
 import static dev.vedette.launcher.backup.Samples.read;
 import static dev.vedette.launcher.backup.Samples.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +73,7 @@ class CheckCommandTest {
         Run.check("--fix", middle.resolve(increment(1))).expect(1, "not in the last file");
         Run.check("--fix", base).expect(1, "truncated", "cannot be repaired");
         Run.check("--fix", commandBase).expect(1, "cutting a base file");
-        Run.check("--fix", dump).expect(1, "unexpected bytes");
+        Run.check("--fix", dump).expect(0, "4 bytes after the RDB data are ignored");
         Run.check("--fix", text).expect(1, "no AOF commands");
         assertEquals(before, contents(directory));
     }
@@ -98,5 +103,72 @@ class CheckCommandTest {
         Run.check(directory).expect(1, Samples.MANIFEST + ": damaged at line 2");
         Files.delete(directory.resolve(Samples.MANIFEST));
         Run.check(directory).expect(1, "manifest is missing");
+    }
+
+    @Test
+    void paddingIsIgnoredAfterADumpButNotInAnAof(@TempDir Path directory) throws Exception {
+        for (String name : List.of("padded.rdb", "padded.rdb.1", "backup")) {
+            for (String padding : List.of("\0".repeat(300), "\n", "*junk")) {
+                Path file = write(directory.resolve(name), rdb(0, "a") + padding);
+                Path data = Files.createTempDirectory(directory, "data");
+                Run.check(file).expect(0, padding.length() + " bytes after the RDB data");
+                Run.restore(file, "--dir", data).expect(0, "Restored 1 key");
+                Run.check(data).expect(0, "checksum verified\n");
+            }
+        }
+        Run.check(write(directory.resolve("backup"), rdb(0, "a") + SET)).expect(0, "then 1 command");
+        Run.check(aof(directory.resolve("aof"), rdb(0, "a") + "junk", SET)).expect(1, "damaged");
+    }
+
+    @Test
+    void theConfigurationMayBeFromAnotherHost(@TempDir Path directory) throws Exception {
+        Path dump = write(directory.resolve("b.rdb"), rdb(0, "a"));
+        Path included = write(directory.resolve("log.conf"), "logfile logs/server.log\n");
+        Path config = write(directory.resolve("redis.conf"), "dir " + directory + "/absent\ninclude " + included);
+        Run.check("--config", config, dump).expect(0);
+        assertFalse(Files.exists(directory.resolve("absent")));
+        Run.restore("--config", config, dump).expect(0, "absent/dump.rdb");
+        write(included, "nonsense\n");
+        Run.check("--config", config, dump).expect(2, "redis.conf", "log.conf", "nonsense");
+    }
+
+    @Test
+    void aWrongChecksumIsAcceptedOnlyWhereTheServerIgnoresIt(@TempDir Path directory) throws Exception {
+        Path dump = write(directory.resolve("b.rdb"), rdb(0, "one").replace("one", "two"));
+        Path config = write(directory.resolve("redis.conf"), "rdbchecksum no\n");
+        Run.check(dump).expect(1, "damaged", "checksum mismatch");
+        Run.restore("--config", config, dump, "--dir", directory.resolve("data"))
+                .expect(0, "checksum is wrong");
+    }
+
+    @Test
+    void unsupportedFilesAreNotCalledDamaged(@TempDir Path directory) throws Exception {
+        Path config = write(directory.resolve("redis.conf"), "databases 2\n");
+        String end = "\377" + "\0".repeat(8);
+        String module = "\201" + "\1".repeat(8);
+        for (String content : List.of(
+                "REDIS0099" + end,
+                "REDIS0009\376\5\0\1k\1v" + end,
+                "REDIS0009\367" + module + "\2\2\0" + end,
+                "REDIS0009\6\1k" + module + end,
+                "\37\213\10 gzip",
+                "some other file",
+                command("JSON.MERGE2", "k"))) {
+            Path file = write(directory.resolve("backup"), content);
+            for (Run run : List.of(
+                    Run.check("--config", config, file),
+                    Run.restore("--config", config, file, "--dir", directory.resolve("data")))) {
+                run.expect(1, file + ": unsupported");
+                assertFalse(run.output().toLowerCase(Locale.ROOT).contains("damaged"), run.output());
+            }
+        }
+    }
+
+    @Test
+    void aPasswordFileMayHaveAByteOrderMarkButNotBeUtf16(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("password"), "\uFEFFsecret\r\n");
+        assertEquals("secret", AccessOptions.secret(null, file));
+        Files.writeString(file, "secret", StandardCharsets.UTF_16LE);
+        assertThrows(ToolException.class, () -> AccessOptions.secret(null, file));
     }
 }

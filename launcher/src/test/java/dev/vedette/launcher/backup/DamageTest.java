@@ -122,7 +122,11 @@ class DamageTest {
             for (int bit = 0; bit < 8; bit++) {
                 StringBuilder flipped = new StringBuilder(backup);
                 flipped.setCharAt(offset, (char) (backup.charAt(offset) ^ (1 << bit)));
-                assertNotNull(damageOf(flipped.toString()), "bit " + bit + " at " + offset);
+                // Version 1 has no checksum, so the server loads that file, and its data is intact.
+                assertEquals(
+                        flipped.toString().startsWith("REDIS0001"),
+                        damageOf(flipped.toString()) == null,
+                        "bit " + bit + " at " + offset);
             }
         }
     }

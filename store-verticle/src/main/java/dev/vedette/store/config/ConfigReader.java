@@ -49,7 +49,7 @@ final class ConfigReader {
             }
         }
         String logfile = config.getString("logfile");
-        if (!logfile.isEmpty()) {
+        if (!logfile.isEmpty() && !config.isForTool()) {
             checkLogFile(config.getPath("logfile"));
         }
         if (config.getBool("cluster-enabled") && config.master() != null) {
@@ -140,7 +140,13 @@ final class ConfigReader {
         } else {
             lines.addAll(linesOf(config.resolve(path), path));
         }
-        readLines(lines);
+        try {
+            readLines(lines);
+        } catch (FatalConfigException invalid) {
+            throw config.isForTool()
+                    ? FatalConfigException.logged("in the included file " + path + ": " + invalid.text())
+                    : invalid;
+        }
         depth--;
     }
 

@@ -56,6 +56,7 @@ public final class ServerConfig {
     private @Nullable Path file;
     private boolean sentinel;
     private boolean savePointsRead;
+    private boolean forTool;
 
     private ServerConfig(Path workingDirectory) {
         this.workingDirectory = workingDirectory;
@@ -95,6 +96,19 @@ public final class ServerConfig {
         ServerConfig config = new ServerConfig(workingDirectory);
         config.values.put(directive("protected-mode"), false);
         return parse(config, file, more, false);
+    }
+
+    /** Like {@link #parse} for a tool, which may run on another host: {@code dir} need not exist, and no log file is opened. */
+    @ApiStatus.Internal
+    public static ServerConfig parseForTool(@Nullable Path file, String more, Path workingDirectory)
+            throws FatalConfigException {
+        ServerConfig config = new ServerConfig(workingDirectory);
+        config.forTool = true;
+        return parse(config, file, more, false);
+    }
+
+    boolean isForTool() {
+        return forTool;
     }
 
     private static ServerConfig parse(ServerConfig config, @Nullable Path file, String more, boolean sentinel)
@@ -480,7 +494,12 @@ public final class ServerConfig {
     String readDirective(Directive directive, List<String> words) {
         Object current = valueOf(directive);
         // Avoid a switch over the sealed type: its bootstrap adds a few milliseconds to startup.
-        ParsedValue read = directive.readLine(words, current);
+        ParsedValue read = forTool
+                        && directive.name().equals("dir")
+                        && words.size() == 1
+                        && words.getFirst().matches("[^\\x00]+")
+                ? new ParsedValue.Accepted(resolve(words.getFirst()))
+                : directive.readLine(words, current);
         if (read instanceof ParsedValue.Refused refused) {
             return refused.reason();
         }

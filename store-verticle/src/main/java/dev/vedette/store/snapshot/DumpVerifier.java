@@ -7,15 +7,18 @@ import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the loader's checks to an RDB file outside a server: duplicate keys and members, inconsistent streams. Blocks. */
 public final class DumpVerifier {
 
-    /** The reason why a server would refuse the file, and the offset at which it would notice. */
-    public record Problem(long offset, String reason) {}
+    /**
+     * The reason why a server would refuse the file, and the offset at which it would notice.
+     *
+     * @param isDamage false if a server with other settings or modules could load the file
+     */
+    public record Problem(long offset, String reason, boolean isDamage) {}
 
     /** The file may be meant for a larger machine than this one. */
     private static final MemoryBounds UNBOUNDED = new MemoryBounds(Long.MAX_VALUE, Long.MAX_VALUE);
@@ -23,7 +26,7 @@ public final class DumpVerifier {
     private DumpVerifier() {}
 
     /** Returns the first problem, or null if there is none. Does not verify the checksum. */
-    public static @Nullable Problem verify(Path file, ServerConfig config) throws IOException {
+    public static @Nullable Problem verify(FileChannel file, ServerConfig config) throws IOException {
         System.Logger log = new SilentLog();
         DumpCheck check =
                 new DumpCheck(config, UNBOUNDED, new DumpReading(DumpLoader.Purpose.FULL_SYNC, false, log), log);
@@ -31,15 +34,18 @@ public final class DumpVerifier {
         return problem == null && check.isUnsure() ? read(file, check.again()) : problem;
     }
 
-    private static @Nullable Problem read(Path file, DumpCheck check) throws IOException {
-        try (FileChannel channel = FileChannel.open(file)) {
-            RdbReader reader = new RdbReader(RdbSource.of(channel), false);
-            try {
-                reader.read(check);
-                return null;
-            } catch (RdbFormatException | FatalDumpException refused) {
-                return new Problem(reader.position(), String.valueOf(refused.getMessage()));
-            }
+    private static @Nullable Problem read(FileChannel file, DumpCheck check) throws IOException {
+        RdbReader reader = new RdbReader(RdbSource.of(file.position(0)), false);
+        try {
+            reader.read(check);
+            return null;
+        } catch (RdbFormatException invalid) {
+            return new Problem(reader.position(), invalid.getMessage(), !invalid.isUnsupported());
+        } catch (FatalDumpException refused) {
+            return new Problem(
+                    reader.position(),
+                    refused.getMessage().replaceAll("^FATAL: |\\. Exiting$", ""),
+                    refused.isDamage());
         }
     }
 

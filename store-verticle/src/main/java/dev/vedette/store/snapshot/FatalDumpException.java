@@ -7,6 +7,8 @@ final class FatalDumpException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
+    private static final String DUPLICATED_KEY = "Duplicated key found in RDB file";
+
     private final String line;
 
     FatalDumpException(String line) {
@@ -25,7 +27,12 @@ final class FatalDumpException extends IOException {
     }
 
     static FatalDumpException duplicatedKey() {
-        return new FatalDumpException("Duplicated key found in RDB file");
+        return new FatalDumpException(DUPLICATED_KEY);
+    }
+
+    /** Returns true if no server could load the dump, whatever its settings and modules. */
+    boolean isDamage() {
+        return line.equals(DUPLICATED_KEY);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.vedette.wire.rdb;
 
 import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Thrown for invalid RDB data. The message follows the format of Redis's log message for the same error. */
 public final class RdbFormatException extends IOException {
@@ -24,9 +25,15 @@ public final class RdbFormatException extends IOException {
     private final Kind kind;
     private final String text;
     private final long offset;
+    private final boolean unsupported;
 
     RdbFormatException(Kind kind, long offset, String message) {
+        this(kind, offset, message, kind == Kind.VERSION);
+    }
+
+    private RdbFormatException(Kind kind, long offset, String message, boolean unsupported) {
         super(message);
+        this.unsupported = unsupported;
         this.kind = kind;
         this.text = message;
         this.offset = offset;
@@ -58,5 +65,19 @@ public final class RdbFormatException extends IOException {
     /** Returns the offset in the dump at which the error was detected, or -1 if it is unknown. */
     public long offset() {
         return offset;
+    }
+
+    /** Returns true if the data needs a newer server or a module, so that the failure is no sign of damage. */
+    @ApiStatus.Internal
+    public boolean isUnsupported() {
+        return unsupported;
+    }
+
+    RdbFormatException asUnsupported() {
+        return new RdbFormatException(kind, offset, text, true);
+    }
+
+    RdbFormatException at(long position) {
+        return new RdbFormatException(kind, position, text, unsupported);
     }
 }

@@ -245,7 +245,7 @@ public final class RdbReader {
             try {
                 visitor.keyMetadata(key, skipped.className(), skipped.optional());
             } catch (RdbFormatException withoutOffset) {
-                throw new RdbFormatException(withoutOffset.kind(), in.position(), withoutOffset.getMessage());
+                throw withoutOffset.at(in.position());
             }
         }
         switch (type) {
@@ -283,7 +283,9 @@ public final class RdbReader {
             case TYPE_ARRAY -> array(key, meta, visitor);
             case TYPE_MODULE ->
                 throw in.corrupt("key '" + new String(key, StandardCharsets.ISO_8859_1) + "' has the module type '"
-                        + OpaqueData.moduleName(in) + "' in the old format (type 6), which only that module can read");
+                                + OpaqueData.moduleName(in)
+                                + "' in the old format (type 6), which only that module can read")
+                        .asUnsupported();
             default -> throw in.corrupt("Unknown RDB encoding type " + type);
         }
     }

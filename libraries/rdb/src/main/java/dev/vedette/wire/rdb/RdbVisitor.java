@@ -46,7 +46,8 @@ public interface RdbVisitor {
     default void keyMetadata(byte[] key, String className, boolean optional) throws IOException {
         if (!optional) {
             throw RdbFormatException.corrupt("key '" + new String(key, StandardCharsets.ISO_8859_1)
-                    + "' has metadata of the module class '" + className + "', and modules are not supported");
+                            + "' has metadata of the module class '" + className + "', and modules are not supported")
+                    .asUnsupported();
         }
     }
 
