@@ -264,6 +264,8 @@ public final class ControlAgent {
     public void becomeLone(boolean newNodeId) {
         if (newNodeId) {
             driver.rename(ReplicationState.newReplid());
+        } else {
+            driver.copies.replace(); // the former shard may still list the copy that the reset empties
         }
         ClusterMap former = map();
         adopt(ClusterMap.ofLoneNode(
