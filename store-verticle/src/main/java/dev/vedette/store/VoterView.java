@@ -9,6 +9,7 @@ import dev.vedette.store.client.Pauses;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.CurrentEncryption;
 import dev.vedette.store.control.ControlAgent;
+import dev.vedette.store.instance.Settings;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
@@ -154,14 +155,15 @@ final class VoterView implements ClusterNode {
     }
 
     @Override
-    public Future<ClusterMap> handOver(String voterAddress) {
+    public Future<ClusterMap> handOver(String voterAddress, int featureLevel) {
         return betweenScripts(() -> {
             ClusterMap lone = agent.map();
             if (lone == null || !agent.isLone()) {
                 return Future.failedFuture("the node has just joined another cluster");
             }
             ClusterMap first = MapRules.apply(lone, new MapChange.SetVoters(List.of(voterAddress)))
-                    .map();
+                    .map()
+                    .after(new MapChange.RaiseFeatureLevel(featureLevel));
             return put(first).map(first);
         });
     }

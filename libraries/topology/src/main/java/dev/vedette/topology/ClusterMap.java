@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes by node id, sorted
  * @param shards by shard id, sorted
  * @param voters the voters' ids or addresses, for display only; the Raft configuration is authoritative
+ * @param featureLevel the {@link FeatureLevel} whose rules apply
  */
 public record ClusterMap(
         String clusterId,
@@ -27,7 +28,8 @@ public record ClusterMap(
         Map<String, Shard> shards,
         List<SlotMark> marks,
         List<Migration> migrations,
-        List<String> voters) {
+        List<String> voters,
+        int featureLevel) {
 
     /** The fewest voters that can lose one and keep a majority. */
     public static final int MIN_VOTERS = 3;
@@ -38,6 +40,9 @@ public record ClusterMap(
     private static final long EPOCHS_PER_GENERATION = 1_000_000_000L;
 
     public ClusterMap {
+        if (featureLevel > FeatureLevel.LATEST) {
+            throw new IllegalArgumentException("Feature level " + featureLevel + " needs a newer version of Vedette");
+        }
         nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
         shards = Collections.unmodifiableMap(new TreeMap<>(shards));
         marks = List.copyOf(marks);
@@ -106,7 +111,8 @@ public record ClusterMap(
                 Map.of(shard.id(), shard),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                0);
     }
 
     /**
@@ -122,7 +128,22 @@ public record ClusterMap(
         Map<String, Shard> renewed = new TreeMap<>();
         shards.forEach((id, shard) -> renewed.put(id, shard.withVersion(next)));
         return new ClusterMap(
-                clusterId, next, epoch, sharded, writeQuorum, nodes, renewed, marks, List.of(), List.of());
+                clusterId,
+                next,
+                epoch,
+                sharded,
+                writeQuorum,
+                nodes,
+                renewed,
+                marks,
+                List.of(),
+                List.of(),
+                featureLevel);
+    }
+
+    /** Returns the map after a change, or this map if the change is refused or has no effect. */
+    public ClusterMap after(MapChange change) {
+        return MapRules.apply(this, change).map();
     }
 
     /** Returns 0, or the generation given to the latest {@link #refounded}. */

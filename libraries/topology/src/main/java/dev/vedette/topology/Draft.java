@@ -23,6 +23,7 @@ final class Draft {
     final List<Migration> migrations;
     WriteQuorum writeQuorum;
     List<String> voters;
+    int featureLevel;
     private long currentEpoch;
 
     Draft(ClusterMap base) {
@@ -34,6 +35,7 @@ final class Draft {
         migrations = new ArrayList<>(base.migrations());
         writeQuorum = base.writeQuorum();
         voters = base.voters();
+        featureLevel = base.featureLevel();
         currentEpoch = base.currentEpoch();
     }
 
@@ -41,6 +43,10 @@ final class Draft {
         if (!condition) {
             throw new Refused(refusal);
         }
+    }
+
+    void requireLevel(int level) {
+        require(featureLevel >= level, "This change needs feature level " + level);
     }
 
     Node node(String id) {
@@ -102,7 +108,8 @@ final class Draft {
                 && marks.equals(base.marks())
                 && migrations.equals(base.migrations())
                 && writeQuorum.equals(base.writeQuorum())
-                && voters.equals(base.voters());
+                && voters.equals(base.voters())
+                && featureLevel == base.featureLevel();
         return same
                 ? base
                 : new ClusterMap(
@@ -115,6 +122,7 @@ final class Draft {
                         shards,
                         marks,
                         migrations,
-                        voters);
+                        voters,
+                        featureLevel);
     }
 }

@@ -44,6 +44,12 @@ public sealed interface MapChange {
      */
     record Submit(String nodeId, String startId, long sequence, MapChange change) implements MapChange {}
 
+    /** Gives a node's place in the in-sync set to its newer copy, which must have every confirmed write. */
+    record ReplaceCopy(String shardId, long shardVersion, Copy successor) implements MapChange {}
+
+    /** Enables the rules of a {@link FeatureLevel}. An older voter stops at this entry. */
+    record RaiseFeatureLevel(int level) implements MapChange {}
+
     record SetWriteQuorum(WriteQuorum quorum) implements MapChange {}
 
     record SetVoters(List<String> voters) implements MapChange {
@@ -75,6 +81,10 @@ public sealed interface MapChange {
 
     /** CLUSTER SETSLOT with NODE. Also removes the slot's marks. */
     record AssignSlot(int slot, String shardId) implements MapChange {}
+
+    /** Gives slots whose keys have moved one by one to their new owner, and removes their marks. */
+    record TransferSlots(SlotSet slots, String sourceShardId, long sourceVersion, String targetShardId)
+            implements MapChange {}
 
     record BeginMigration(Migration migration, long sourceVersion, long targetVersion) implements MapChange {}
 

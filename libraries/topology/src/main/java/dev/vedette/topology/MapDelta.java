@@ -22,7 +22,8 @@ public record MapDelta(
         List<String> removedShards,
         List<SlotMark> marks,
         List<Migration> migrations,
-        List<String> voters) {
+        List<String> voters,
+        int featureLevel) {
 
     public static MapDelta between(ClusterMap base, ClusterMap next) {
         return new MapDelta(
@@ -37,7 +38,8 @@ public record MapDelta(
                 removed(base.shards(), next.shards()),
                 next.marks(),
                 next.migrations(),
-                next.voters());
+                next.voters(),
+                next.featureLevel());
     }
 
     public boolean appliesTo(ClusterMap map) {
@@ -59,7 +61,8 @@ public record MapDelta(
                 patched(base.shards(), shards, removedShards),
                 marks,
                 migrations,
-                voters);
+                voters,
+                featureLevel);
     }
 
     private static <T> Map<String, T> changed(Map<String, T> base, Map<String, T> next) {

@@ -35,12 +35,15 @@ public final class MapRules {
                 ShardRules.promote(draft, promote);
                 NodeRules.removeReplaced(draft);
             }
+            case MapChange.ReplaceCopy replace -> ShardRules.replaceCopy(draft, replace);
+            case MapChange.RaiseFeatureLevel raise -> draft.featureLevel = Math.max(draft.featureLevel, raise.level());
             case MapChange.SetWriteQuorum quorum -> ShardRules.setWriteQuorum(draft, quorum.quorum());
             case MapChange.AddSlots add -> SlotRules.add(draft, add);
             case MapChange.DeleteSlots delete -> SlotRules.delete(draft, delete.slots());
             case MapChange.MarkSlot mark -> SlotRules.mark(draft, mark.mark());
             case MapChange.UnmarkSlot unmark -> SlotRules.unmark(draft, unmark.slot(), unmark.shardId());
             case MapChange.AssignSlot assign -> SlotRules.assign(draft, assign);
+            case MapChange.TransferSlots transfer -> SlotRules.transfer(draft, transfer);
             case MapChange.BeginMigration begin -> SlotRules.begin(draft, begin);
             case MapChange.CommitMigration commit -> SlotRules.commit(draft, commit);
             case MapChange.AbortMigration abort -> SlotRules.abort(draft, abort.id());

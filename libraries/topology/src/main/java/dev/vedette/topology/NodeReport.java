@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param proposals the changes that it wants; it repeats each until a map shows the outcome
  * @param stale true for a cluster-mode replica that has not synchronized with its shard, or that lost its master link
  *     longer ago than {@code cluster-replica-validity-factor} allows
+ * @param featureLevel the highest {@link FeatureLevel} that the node supports
  */
 public record NodeReport(
         long sequence,
@@ -40,50 +41,11 @@ public record NodeReport(
         long blockedMs,
         @Nullable Founding founding,
         List<MapChange> proposals,
-        boolean stale) {
+        boolean stale,
+        int featureLevel) {
 
     public NodeReport {
         proposals = List.copyOf(proposals);
-    }
-
-    /** Creates the report of a node that is not stale. */
-    public NodeReport(
-            long sequence,
-            String nodeId,
-            String startId,
-            String copyId,
-            Endpoint endpoint,
-            WriteQuorum wantedQuorum,
-            boolean serving,
-            String clusterId,
-            long mapVersion,
-            long fence,
-            long leadingEpoch,
-            long offset,
-            int priority,
-            boolean loading,
-            long blockedMs,
-            @Nullable Founding founding,
-            List<MapChange> proposals) {
-        this(
-                sequence,
-                nodeId,
-                startId,
-                copyId,
-                endpoint,
-                wantedQuorum,
-                serving,
-                clusterId,
-                mapVersion,
-                fence,
-                leadingEpoch,
-                offset,
-                priority,
-                loading,
-                blockedMs,
-                founding,
-                proposals,
-                false);
     }
 
     public Copy copy() {

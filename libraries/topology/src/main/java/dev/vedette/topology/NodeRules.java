@@ -96,7 +96,7 @@ final class NodeRules {
             boolean needed = from.phase() == Phase.ENFORCED
                     && !from.slots().isEmpty()
                     && from.inSync().size() <= from.minInSync()
-                    && from.inSync().stream().anyMatch(copy -> copy.nodeId().equals(node.id()));
+                    && from.inSyncCopyOf(node.id()) != null;
             require(!needed, "The node's shard needs it for its write quorum; add another replica first");
             draft.put(node.withShard(to.id()));
             ShardRules.nodeRemoved(draft, from.id());

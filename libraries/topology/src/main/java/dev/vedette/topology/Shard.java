@@ -1,6 +1,7 @@
 package dev.vedette.topology;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replication group in the map.
@@ -60,6 +61,14 @@ public record Shard(
 
     public boolean ledBy(String nodeId) {
         return leader.nodeId().equals(nodeId);
+    }
+
+    /** Returns the node's member of the in-sync set, which may be a copy that the node no longer has, or null. */
+    public @Nullable Copy inSyncCopyOf(String nodeId) {
+        return inSync.stream()
+                .filter(copy -> copy.nodeId().equals(nodeId))
+                .findAny()
+                .orElse(null);
     }
 
     /** Returns true if this copy, at this replication offset, may be promoted without force. */

@@ -55,6 +55,20 @@ final class ShardRules {
         draft.abortMigrations(shard.id());
     }
 
+    static void replaceCopy(Draft draft, MapChange.ReplaceCopy change) {
+        draft.requireLevel(FeatureLevel.COPY_SUCCESSION);
+        Shard shard = draft.shard(change.shardId(), change.shardVersion());
+        Copy successor = change.successor();
+        List<Copy> inSync = new ArrayList<>(shard.inSync());
+        require(inSync.remove(shard.inSyncCopyOf(successor.nodeId())), "The node is not in the in-sync set");
+        inSync.add(successor);
+        // A master keeps its former start id, so it leads only after a promotion.
+        Leader leader = shard.ledBy(successor.nodeId())
+                ? new Leader(successor.nodeId(), shard.leader().startId(), successor.copyId())
+                : shard.leader();
+        draft.put(shard.withLeader(shard.epoch(), leader).withInSync(shard.phase(), inSync, shard.minInSync()));
+    }
+
     static void setWriteQuorum(Draft draft, WriteQuorum quorum) {
         if (quorum.equals(draft.writeQuorum)) {
             return;

@@ -61,6 +61,16 @@ final class SlotRules {
         draft.marks.removeIf(mark -> mark.slot() == change.slot());
     }
 
+    static void transfer(Draft draft, MapChange.TransferSlots change) {
+        draft.requireLevel(FeatureLevel.COPY_SUCCESSION);
+        require(!draft.writeQuorum.enabled(), NO_RESHARDING);
+        Shard source = draft.shard(change.sourceShardId(), change.sourceVersion());
+        requireNone(change.slots().minus(source.slots()), "is not owned by the source");
+        take(draft, change.slots());
+        Shard target = draft.shard(change.targetShardId());
+        draft.put(target.withSlots(target.slots().plus(change.slots())));
+    }
+
     static void begin(Draft draft, MapChange.BeginMigration change) {
         Migration migration = change.migration();
         Shard source = draft.shard(migration.sourceShardId(), change.sourceVersion());

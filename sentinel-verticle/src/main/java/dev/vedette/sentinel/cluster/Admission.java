@@ -4,6 +4,7 @@ import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.consensus.ConsensusMember;
 import dev.vedette.consensus.Verdict;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
@@ -138,7 +139,7 @@ final class Admission {
             if (!other.lone()) {
                 return Future.succeededFuture(Progress.IN_PROGRESS);
             }
-            founding = found();
+            founding = found(Math.min(FeatureLevel.LATEST, other.report().featureLevel()));
             return founding.compose(founded -> commit(other));
         }
         return isFounding() ? founding.compose(founded -> commit(other)) : commit(other);
@@ -160,11 +161,11 @@ final class Admission {
                         || (waitsForNewcomer && self().nodeId().compareTo(newcomer.nodeId()) < 0));
     }
 
-    private Future<Void> found() {
+    private Future<Void> found(int featureLevel) {
         String address = self().address();
         member.setAddress(address);
         return leaveFormerCluster()
-                .compose(left -> node.handOver(address))
+                .compose(left -> node.handOver(address, featureLevel))
                 .compose(first -> member.found(new Founding(Map.of(member.self().id(), address), first)));
     }
 
@@ -173,6 +174,10 @@ final class Admission {
         NodeReport report = other.report();
         if (map == null || report.loading()) {
             return Future.succeededFuture(new Progress(false, "a node is loading its data"));
+        }
+        if (report.featureLevel() < map.featureLevel()) {
+            return Future.failedFuture("the cluster has feature level " + map.featureLevel() + "; upgrade "
+                    + report.endpoint() + " first");
         }
         boolean wasMember = report.clusterId().equals(map.clusterId());
         Node listed = map.nodes().get(report.nodeId());

@@ -67,6 +67,7 @@ final class Maps {
                 blockedMs,
                 null,
                 List.of(),
-                stale);
+                stale,
+                0);
     }
 }

@@ -1,6 +1,7 @@
 package dev.vedette.sentinel.cluster;
 
 import dev.vedette.bus.local.ClusterNode;
+import dev.vedette.sentinel.decide.Settings;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Leader;
@@ -107,7 +108,9 @@ final class SimulatedNode implements ClusterNode {
                 false,
                 0,
                 null,
-                List.of());
+                List.of(),
+                false,
+                0);
     }
 
     @Override
@@ -142,7 +145,7 @@ final class SimulatedNode implements ClusterNode {
     }
 
     @Override
-    public Future<ClusterMap> handOver(String voterAddress) {
+    public Future<ClusterMap> handOver(String voterAddress, int featureLevel) {
         ClusterMap first = MapRules.apply(map, new MapChange.SetVoters(List.of(voterAddress)))
                 .map();
         return put(first).map(first);

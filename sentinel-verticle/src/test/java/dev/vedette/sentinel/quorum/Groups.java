@@ -58,7 +58,9 @@ final class Groups {
                     loading,
                     blockedMs,
                     founding,
-                    List.of());
+                    List.of(),
+                    false,
+                    0);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.quorum.QuorumState;
@@ -74,7 +75,8 @@ final class Reporter {
                 blockedMillis,
                 promises.founding(),
                 proposer.proposals(),
-                isStale());
+                isStale(),
+                FeatureLevel.LATEST);
     }
 
     private int priority() {

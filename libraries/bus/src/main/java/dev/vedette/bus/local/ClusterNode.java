@@ -78,7 +78,7 @@ public interface ClusterNode {
     Future<Void> put(ClusterMap map);
 
     /** Makes a lone node wait for a voter at this address. Returns the map from which that voter must start. */
-    Future<ClusterMap> handOver(String voterAddress);
+    Future<ClusterMap> handOver(String voterAddress, int featureLevel);
 
     /** Durably promises to ignore the maps of earlier generations. */
     Future<Void> fence(long generation);

@@ -96,7 +96,8 @@ final class SimulatedNode {
                 0,
                 null,
                 List.of(),
-                stale);
+                stale,
+                0);
     }
 
     void receive(ClusterMap map) {

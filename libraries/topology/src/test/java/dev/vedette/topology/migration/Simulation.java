@@ -199,7 +199,8 @@ final class Simulation {
                         map.shards(),
                         map.marks(),
                         before.migrations(),
-                        map.voters());
+                        map.voters(),
+                        0);
             }
         }
         promises.check(map, nodes);
