@@ -140,7 +140,7 @@ public final class ConfigRewriter {
 
     private void rewriteDirective(Directive directive, ServerConfig config) {
         List<RewriteLine> wanted =
-                directive.syntax().rewrite(directive.name(), config.valueOf(directive), directive.defaultValue());
+                directive.syntax().rewrite(directive.name(), valueToStore(directive, config), directive.defaultValue());
         // Omitting one of these directives differs from setting it to its default value.
         boolean kept = List.of("io-threads", "repl-diskless-sync-delay").contains(directive.name())
                 && config.isGiven(directive.name());
@@ -164,7 +164,7 @@ public final class ConfigRewriter {
 
     private void rewriteIncluded(Directive directive, ServerConfig config, ServerConfig restarted) {
         String name = directive.name();
-        Object value = config.valueOf(directive);
+        Object value = valueToStore(directive, config);
         if (value.equals(restarted.valueOf(directive))) {
             return;
         }
@@ -225,5 +225,12 @@ public final class ConfigRewriter {
     /** Returns the error text for an I/O failure; see {@link ConfigurationFile#reason}. */
     public static String reason(IOException e) {
         return ConfigurationFile.reason(e);
+    }
+
+    /** A cluster node takes its master from the map, and refuses to start with {@code replicaof}. */
+    private static Object valueToStore(Directive directive, ServerConfig config) {
+        return directive.name().equals("replicaof") && config.getBool("cluster-enabled")
+                ? directive.defaultValue()
+                : config.valueOf(directive);
     }
 }
