@@ -46,6 +46,7 @@ BENCHMARKS = {
     "cluster": Benchmark("cluster.py", "One node in cluster mode beside standalone mode; 10 min"),
     "cluster-failover": Benchmark("cluster_failover.py", "A shard's failover time and the control traffic; 5 min"),
     "migration": Benchmark("migration.py", "Slot migration under load; the peer needs CLUSTER MIGRATESLOTS; 15 min", ("valkey9",)),
+    "reshard": Benchmark("reshard.py", "redis-cli --cluster reshard and rebalance, with empty and full slots; 15 min", ("valkey9",)),
     "hosts": Benchmark("hosts.py", "Event-bus recovery with 3 and 30 hosts; needs root and 6 GB; 10 min", ()),
     "first-calls": Benchmark("first_calls.py", "Latency of each command's first call; 5 min", (), writes_page=True),
     "console": Benchmark("console.py", "Browser CPU for a console tab with 50 servers; 4 min", ()),

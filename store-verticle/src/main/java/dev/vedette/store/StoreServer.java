@@ -273,6 +273,7 @@ public final class StoreServer {
                         commands,
                         dispatcher,
                         agent,
+                        cluster.moves::afterCommit,
                         saving,
                         snapshotEnvironment,
                         environment.peerLinks()));

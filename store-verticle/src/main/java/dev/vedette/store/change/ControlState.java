@@ -1,6 +1,7 @@
 package dev.vedette.store.change;
 
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,4 +22,7 @@ public final class ControlState {
 
     /** Supplies the fields of INFO cluster that follow {@code cluster_enabled}. */
     public Supplier<Map<String, Object>> clusterInfo = Map::of;
+
+    /** Supplies false while a cluster-mode node is not a member of a cluster that has slots. */
+    public BooleanSupplier joined = () -> true;
 }

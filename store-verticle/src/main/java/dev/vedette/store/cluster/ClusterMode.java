@@ -24,6 +24,7 @@ public final class ClusterMode {
 
     public final ClusterState state;
     public final MapChanges changes;
+    public final SlotMoves moves;
     public final MessageRelay relay;
     public final ControlAgent agent;
     public final ControlPlane controlPlane;
@@ -53,7 +54,8 @@ public final class ClusterMode {
         this.agent = agent;
         this.controlPlane = controlPlane;
         state = new ClusterState(instance, dataset.replication, agent);
-        changes = new MapChanges(state, agent, dispatcher, betweenCommands);
+        moves = new SlotMoves(instance, dataset, state, agent, betweenCommands);
+        changes = new MapChanges(state, moves, agent, dispatcher, betweenCommands);
         relay = new MessageRelay(state, clients.pubSub, dataset.gate, links, betweenCommands);
         Router router = new Router(state, commands, dataset.keyspace.database(0), clients.heldSlots);
         lostSlots = new LostSlots(clients, commands, dispatcher.blocked(), router);
@@ -63,6 +65,7 @@ public final class ClusterMode {
     /** Starts following the map. Call once, before any other map listener is added. */
     public void start() {
         agent.onMap(this::mapChanged);
+        dataset.control.joined = state::hasJoined;
         dataset.control.clusterInfo = () -> {
             Map<String, Object> fields = state.summary();
             fields.putAll(state.details());
@@ -88,7 +91,8 @@ public final class ClusterMode {
 
     private void mapChanged(ClusterMap map) {
         SlotLayout before = state.layout();
-        state.setMap(map);
+        state.setLayout(moves.layoutOf(map));
+        moves.abortOverlappingMigrations();
         lostSlots.redirectBlockedClients();
         lostSlots.endSubscriptions(state.layout());
         relay.links().retain(map.nodes().keySet());

@@ -9,6 +9,7 @@ import dev.vedette.store.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Node;
+import dev.vedette.topology.SlotSet;
 import dev.vedette.topology.WriteQuorum;
 import dev.vedette.topology.quorum.Role;
 import java.lang.System.Logger.Level;
@@ -69,8 +70,8 @@ public final class ClusterState {
         return layout;
     }
 
-    void setMap(ClusterMap map) {
-        layout = new SlotLayout(map, agent.nodeId());
+    void setLayout(SlotLayout next) {
+        layout = next;
         for (int slot = claimed.nextSetBit(0); slot >= 0; slot = claimed.nextSetBit(slot + 1)) {
             claimed.set(slot, layout.mark(slot) != null);
         }
@@ -96,6 +97,13 @@ public final class ClusterState {
     /** Returns whether this node applies its own changes, because it has met no other. */
     public boolean isAlone() {
         return agent.isLone();
+    }
+
+    /** Returns whether the node is a confirmed member of a cluster that has slots. Failures of other shards do not matter. */
+    boolean hasJoined() {
+        return layout.shard() != null
+                && !(agent.state().role() instanceof Role.Waiting)
+                && layout.assignedSlots() >= (config.getBool("cluster-require-full-coverage") ? SlotSet.SLOTS : 1);
     }
 
     /** Decides again whether the cluster is up. */
@@ -147,7 +155,7 @@ public final class ClusterState {
         fields.put(
                 "cluster_size",
                 map.shards().values().stream()
-                        .filter(shard -> !shard.slots().isEmpty())
+                        .filter(shard -> !layout.slotsOf(shard).isEmpty())
                         .count());
         fields.put("cluster_current_epoch", map.currentEpoch());
         fields.put(
@@ -168,9 +176,10 @@ public final class ClusterState {
         fields.put(
                 "cluster_my_slots",
                 layout.isMaster()
-                        ? Objects.requireNonNull(layout.shard()).slots().size()
+                        ? layout.slotsOf(Objects.requireNonNull(layout.shard())).size()
                         : 0);
         fields.put("cluster_migrations", map.migrations().size());
+        fields.put("cluster_joined", hasJoined() ? 1 : 0);
         if (downReason != null) {
             fields.put("cluster_state_reason", downReason);
         }

@@ -31,12 +31,15 @@ public final class MapChanges {
     private static final long TIMEOUT_MILLIS_MIN = 10_000;
 
     private final ClusterState state;
+    private final SlotMoves moves;
     private final ControlAgent agent;
     private final Dispatcher dispatcher;
     private final Executor betweenCommands;
 
-    MapChanges(ClusterState state, ControlAgent agent, Dispatcher dispatcher, Executor betweenCommands) {
+    MapChanges(
+            ClusterState state, SlotMoves moves, ControlAgent agent, Dispatcher dispatcher, Executor betweenCommands) {
         this.state = state;
+        this.moves = moves;
         this.agent = agent;
         this.dispatcher = dispatcher;
         this.betweenCommands = betweenCommands;
@@ -49,7 +52,7 @@ public final class MapChanges {
                 session.waiting instanceof Request ofTransaction ? ofTransaction : new Request(call, timeoutMillis());
         if (call.mayBlock()) {
             request.changes.addAll(List.of(changes));
-            request.submit(0);
+            moves.afterCommit(() -> request.submit(0));
             request.replyOrBlock(call);
             return;
         }
@@ -68,7 +71,7 @@ public final class MapChanges {
             if (!call.inScript() && !call.fromMaster()) {
                 call.waitFor(request);
             }
-            betweenCommands.execute(() -> request.submit(0));
+            betweenCommands.execute(() -> moves.afterCommit(() -> request.submit(0)));
         }
     }
 

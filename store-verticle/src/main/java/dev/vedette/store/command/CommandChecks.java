@@ -200,6 +200,12 @@ public final class CommandChecks {
         if (dataset.persistence.loading) {
             return "The server is loading its data.";
         }
+        if (!dataset.control.joined.getAsBoolean()) {
+            return "The node has not joined a cluster that has slots.";
+        }
+        if (dataset.replication.isReplica() && dataset.control.refusal != null) {
+            return "The replica waits for the voters to confirm its role.";
+        }
         if (!dataset.replication.isReplica()) {
             return writeRefusal();
         }

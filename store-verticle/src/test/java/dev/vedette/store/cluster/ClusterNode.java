@@ -66,6 +66,7 @@ final class ClusterNode {
         server.advance(1);
         for (List<MapChange> changes = proposals(); !changes.isEmpty(); changes = proposals()) {
             commit(changes.getFirst());
+            server.advance(1);
         }
         server.advance(1);
     }

@@ -171,8 +171,9 @@ class RoutingTest {
     @Test
     void theTargetServesASlotAsSoonAsItClaimsIt() {
         node.commit(new MapChange.MarkSlot(new SlotMark(15495, node.shardId(), true, "other")));
-        assertNull(node.server.client().command("CLUSTER", "SETSLOT", "15495", "NODE", node.id()));
+        expect("CLUSTER SETSLOT 15495 NODE " + node.id(), "OK");
         expect("GET a", "nil");
+        node.server.advance(200);
         node.vote();
         node.commit(new MapChange.AssignSlot(15495, "other"));
         node.commit(new MapChange.MarkSlot(new SlotMark(15495, node.shardId(), true, "other")));

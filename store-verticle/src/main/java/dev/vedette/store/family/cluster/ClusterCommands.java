@@ -47,7 +47,7 @@ public final class ClusterCommands {
                 ? null
                 : new Handlers(
                         new TopologyReplies(cluster.state, dataset),
-                        new SlotCommands(cluster.state, cluster.changes),
+                        new SlotCommands(cluster.state, cluster.changes, cluster.moves),
                         new SlotStats(cluster.state),
                         new NodeCommands(cluster, dataset),
                         new VoterCommands(cluster));

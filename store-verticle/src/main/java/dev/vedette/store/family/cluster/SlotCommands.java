@@ -5,6 +5,8 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.cluster.ClusterState;
 import dev.vedette.store.cluster.MapChanges;
 import dev.vedette.store.cluster.SlotLayout;
+import dev.vedette.store.cluster.SlotMove;
+import dev.vedette.store.cluster.SlotMoves;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.HashSlot;
@@ -25,8 +27,10 @@ final class SlotCommands {
 
     private final ClusterState state;
     private final MapChanges changes;
+    private final SlotMoves moves;
 
-    SlotCommands(ClusterState state, MapChanges changes) {
+    SlotCommands(ClusterState state, MapChanges changes, SlotMoves moves) {
+        this.moves = moves;
         this.state = state;
         this.changes = changes;
     }
@@ -90,7 +94,7 @@ final class SlotCommands {
             if (!call.inTransaction()
                     && !shard.ledBy(layout.nodeId())
                     && !layout.map().masterOf(shard).failed()) {
-                slots.andNot(shard.slots().bits());
+                slots.andNot(layout.slotsOf(shard).bits());
             }
         }
         if (slots.isEmpty()) {
@@ -107,7 +111,7 @@ final class SlotCommands {
         } else if (own == null || !state.layout().isMaster()) {
             call.out().ok();
         } else {
-            changes.commit(call, new MapChange.DeleteSlots(own.slots()));
+            changes.commit(call, new MapChange.DeleteSlots(state.layout().slotsOf(own)));
         }
     }
 
@@ -125,8 +129,7 @@ final class SlotCommands {
                     && args.is(3, "importing") == !state.layout().owns(slot)) {
                 call.fail("ERR A slot cannot move between a node and itself");
             } else if (peer != null) {
-                changes.commit(
-                        call, new MapChange.MarkSlot(new SlotMark(slot, own.id(), args.is(3, "importing"), peer.id())));
+                mark(call, new SlotMark(slot, own.id(), args.is(3, "importing"), peer.id()));
             }
         } else if (args.count() == 4 && args.is(3, "stable")) {
             changes.commit(call, new MapChange.UnmarkSlot(slot, own.id()));
@@ -134,6 +137,17 @@ final class SlotCommands {
             assign(call, slot, own);
         } else {
             call.fail("ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP");
+        }
+    }
+
+    private void mark(Call call, SlotMark mark) {
+        SlotMove move = mark.importing()
+                ? new SlotMove(mark.slot(), mark.peerShardId(), mark.shardId(), false)
+                : new SlotMove(mark.slot(), mark.shardId(), mark.peerShardId(), false);
+        if (call.mayBlock() && moves.apply(move)) {
+            call.out().ok();
+        } else {
+            changes.commit(call, new MapChange.MarkSlot(mark));
         }
     }
 
@@ -149,6 +163,8 @@ final class SlotCommands {
                     + " to a different node while I still hold keys for this hash slot.");
         } else if (owner != null && owner.id().equals(to.id()) && !layout.isMarked(slot)) {
             // redis-cli sends this command to every master; only the first one changes the map.
+            call.out().ok();
+        } else if (owner != null && call.mayBlock() && moves.apply(new SlotMove(slot, owner.id(), to.id(), true))) {
             call.out().ok();
         } else {
             if (to.id().equals(own.id())) {

@@ -69,8 +69,8 @@ final class TopologyReplies {
         line.append(' ').append(master ? "-" : shard.leader().nodeId());
         line.append(" 0 ").append(isSelf(node) || hasFailed(node) ? 0 : state.lastContactMillis());
         line.append(' ').append(shard.epoch()).append(hasFailed(node) ? " disconnected" : " connected");
-        if (master && !shard.slots().isEmpty()) {
-            line.append(' ').append(shard.slots());
+        if (master && !state.layout().slotsOf(shard).isEmpty()) {
+            line.append(' ').append(state.layout().slotsOf(shard));
         }
         if (master && isSelf(node)) {
             for (SlotMark mark : state.layout().marks()) {
@@ -87,7 +87,7 @@ final class TopologyReplies {
         SlotLayout layout = state.layout();
         Map<SlotRange, Shard> ranges = new TreeMap<>(Comparator.comparingInt(SlotRange::first));
         for (Shard shard : layout.map().shards().values()) {
-            shard.slots().ranges().forEach(range -> ranges.put(range, shard));
+            state.layout().slotsOf(shard).ranges().forEach(range -> ranges.put(range, shard));
         }
         Replies out = call.out();
         out.array(ranges.size());
@@ -134,8 +134,8 @@ final class TopologyReplies {
         for (Shard shard : state.layout().map().shards().values()) {
             out.map(2);
             out.bulk("slots");
-            out.array(2L * shard.slots().ranges().size());
-            for (SlotRange range : shard.slots().ranges()) {
+            out.array(2L * state.layout().slotsOf(shard).ranges().size());
+            for (SlotRange range : state.layout().slotsOf(shard).ranges()) {
                 out.integer(range.first());
                 out.integer(range.last());
             }
@@ -172,7 +172,9 @@ final class TopologyReplies {
         if (hasFailed(node)) {
             return "fail";
         }
-        return !isMaster(node) && state.endpoint(node).loading() ? "loading" : "online";
+        // The endpoint of this node is updated only periodically, and not during the initial load.
+        boolean loading = state.endpoint(node).loading() || (isSelf(node) && dataset.persistence.loading);
+        return loading ? "loading" : "online";
     }
 
     private static void field(Replies out, String name, String value) {
