@@ -26,6 +26,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
 
     private Buffer rest = Buffer.buffer();
     private long keys;
+    private String replicationId = "";
 
     private SnapshotDownload() {}
 
@@ -66,6 +67,11 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     /** Returns the replication offset at the snapshot point, or -1 if the server only allowed SYNC. */
     public long offset() {
         return offset;
+    }
+
+    /** Returns the replication ID to which {@link #offset} refers. */
+    public String replicationId() {
+        return replicationId;
     }
 
     /** Returns the first bytes of the replication stream, which arrived with the end of the snapshot. */
@@ -120,6 +126,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             if (!(reply instanceof Reply.Error error)) {
                 String[] fullResync = String.valueOf(reply.text()).split(" ", -1);
                 offset = fullResync.length == 3 ? InfoFields.whole(fullResync[2], -1) : -1;
+                replicationId = fullResync.length == 3 ? fullResync[1] : "";
                 return server.read();
             }
             // Users that were set up for redis-cli --rdb may run only SYNC.

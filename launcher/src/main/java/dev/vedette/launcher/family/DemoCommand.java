@@ -144,7 +144,7 @@ public final class DemoCommand implements Callable<Integer> {
         }
         CountDownLatch stop = new CountDownLatch(1);
         Signals.handle(signal -> stop.countDown(), "INT", "TERM", "HUP");
-        if (inProcess) {
+        if (inProcess || mode.isCluster()) {
             ProcessLog.install(VedetteFamily.logOf(plan));
         }
         try (Family family = inProcess
@@ -229,6 +229,7 @@ public final class DemoCommand implements Callable<Integer> {
     /** Prints one line per startup stage. */
     private final class Progress implements FamilyStart.Listener {
         private final Family family;
+        private String lastReason = "";
 
         Progress(Family family) {
             this.family = family;
@@ -244,6 +245,15 @@ public final class DemoCommand implements Callable<Integer> {
         public void begins(String stage) {
             out.printf("  %-12s ", stage + "...");
             out.flush();
+        }
+
+        @Override
+        public void waiting(String reason) {
+            if (!reason.equals(lastReason)) {
+                lastReason = reason;
+                out.printf("waiting (%s)%n  %-12s ", reason, "");
+                out.flush();
+            }
         }
 
         @Override

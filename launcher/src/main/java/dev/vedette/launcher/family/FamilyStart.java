@@ -2,6 +2,7 @@ package dev.vedette.launcher.family;
 
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.launcher.shards.ClusterCommand;
+import dev.vedette.launcher.shards.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ final class FamilyStart {
         /** Called when a stage starts. */
         void begins(String stage);
 
+        /** Called every few seconds while a stage lasts. */
+        default void waiting(String reason) {}
+
         /** Called when the current stage has finished. */
         void complete();
 
@@ -57,14 +61,15 @@ final class FamilyStart {
     private final Mode mode;
     private final Readiness readiness;
     private final Listener listener;
-    private final long deadlineNanos;
+    private final Duration timeout;
     private final CountDownLatch stop;
     private final Set<Node> exited = new HashSet<>();
+    private final List<Node> started = new ArrayList<>();
 
     /**
      * Prepares a start.
      *
-     * @param timeout the timeout for the whole start
+     * @param timeout how long to wait while no node makes progress
      * @param stop cancels the start when counted down
      */
     FamilyStart(Family family, FamilyPlan plan, Mode mode, Listener listener, Duration timeout, CountDownLatch stop) {
@@ -73,7 +78,7 @@ final class FamilyStart {
         this.mode = mode;
         this.readiness = new Readiness(plan, mode);
         this.listener = listener;
-        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+        this.timeout = timeout;
         this.stop = stop;
     }
 
@@ -107,7 +112,10 @@ final class FamilyStart {
             List<String> arguments =
                     new ArrayList<>(List.of("--replicas", Integer.toString(mode.replicasPerMaster(plan))));
             plan.servers().forEach(server -> arguments.add("127.0.0.1:" + server.port()));
-            ClusterCommand.create(arguments);
+            arguments.addAll(List.of("--timeout", Long.toString(timeout.toSeconds())));
+            listener.begins("joining");
+            ClusterCommand.create(arguments, listener::waiting);
+            listener.complete();
         }
         return awaitDiscovery("shards", readiness::clusterIsUp);
     }
@@ -136,17 +144,25 @@ final class FamilyStart {
     private void start(List<Node> nodes) throws IOException {
         for (Node node : nodes) {
             family.start(node);
+            started.add(node);
         }
     }
 
     private boolean await(String stage, BooleanSupplier ready)
             throws IOException, InterruptedException, TimeoutException {
         listener.begins(stage);
+        Patience patience = new Patience(timeout, System::nanoTime);
         while (!ready.getAsBoolean()) {
             reportExits();
-            if (System.nanoTime() - deadlineNanos > 0) {
-                throw new TimeoutException(
-                        "Timed out in startup stage '" + stage + "'. The logs are in " + plan.directory());
+            if (patience.shouldReport()) {
+                started.forEach(
+                        node -> readiness.signsOfProgress(node).forEach(sign -> patience.observe(node + " " + sign)));
+                String reason = reason(stage);
+                if (patience.isExhausted()) {
+                    throw new TimeoutException("Timed out in startup stage '" + stage + "' after " + timeout.toSeconds()
+                            + " s without progress: " + reason + ". The logs are in " + plan.directory());
+                }
+                listener.waiting(reason);
             }
             if (stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 return false;
@@ -154,5 +170,23 @@ final class FamilyStart {
         }
         listener.complete();
         return true;
+    }
+
+    private String reason(String stage) {
+        List<String> starting = started.stream()
+                .filter(node -> !respond(List.of(node)))
+                .map(Node::name)
+                .toList();
+        if (!starting.isEmpty()) {
+            return "still starting or loading: " + String.join(", ", starting);
+        }
+        return switch (stage) {
+            case "shards" -> "not all slots are served, or the cluster is still adding voters";
+            case "replication" -> "not all replicas have synchronized";
+            case "sentinels" -> "the sentinels have not discovered all nodes";
+            case "quorum" -> "not all servers are in the in-sync set";
+            case "console" -> "not all nodes report to the console";
+            default -> "the nodes are starting";
+        };
     }
 }

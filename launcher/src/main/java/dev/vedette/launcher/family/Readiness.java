@@ -3,6 +3,7 @@ package dev.vedette.launcher.family;
 import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.launcher.node.LoopbackClient;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
 import dev.vedette.wire.resp.Reply;
@@ -12,6 +13,8 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +28,7 @@ final class Readiness {
     private static final int RESP_MILLIS = 2000;
     private static final int CONNECT_MILLIS = 1000;
     private static final int READ_MILLIS = 2000;
+    private static final int LOG_TAIL_BYTES = 16 * 1024;
 
     private final FamilyPlan plan;
     private final Mode mode;
@@ -39,6 +43,26 @@ final class Readiness {
         return node.kind() == FamilyPlan.Kind.CONSOLE
                 ? consoleState().isPresent()
                 : ask(node, "PING").isPresent();
+    }
+
+    /** Returns the node's load and sync positions, and its last log lines. Numbers are removed from those, so that retries look alike. */
+    List<String> signsOfProgress(Node node) {
+        List<String> signs = new ArrayList<>();
+        if (node.kind() == FamilyPlan.Kind.SERVER) {
+            info(node, "default")
+                    .ifPresent(info ->
+                            signs.add(info.text("loading_loaded_bytes") + "/" + info.text("master_sync_read_bytes")));
+        }
+        try (InputStream log = Files.newInputStream(node.log())) {
+            log.skipNBytes(Math.max(0, Files.size(node.log()) - LOG_TAIL_BYTES));
+            ByteText.of(log.readAllBytes())
+                    .lines()
+                    .skip(1)
+                    .forEach(line -> signs.add(line.replaceAll("\\w*\\d\\w*", "")));
+        } catch (IOException notYet) {
+            signs.add("no log");
+        }
+        return signs;
     }
 
     /** Returns the master that has all replicas online, if there is one. */

@@ -1,9 +1,6 @@
 package dev.vedette.launcher.shards;
 
 import dev.vedette.launcher.backup.ToolException;
-import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
-import io.vertx.core.buffer.Buffer;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,22 +68,10 @@ final class AddShardCommand extends ClusterTool {
         formation.join(layout.self().address());
         formation.replicate(master, replicas);
         formation.awaitReady(master, replicas);
-        copyFunctions(nodes, layout.owners().getFirst().address(), master);
+        Libraries.of(nodes, layout.owners().getFirst().address())
+                .copyTo(nodes, master, leader.slots().isEmpty(), out);
         resharding.perform(moves);
         out.println("Added the shard of " + master + ".");
         return 0;
-    }
-
-    /** Function libraries belong to no slot, so no migration carries them. */
-    private static void copyFunctions(Nodes nodes, Address from, Address to) throws ToolException {
-        if (!nodes.call(from, "FUNCTION", "LIST").elements().isEmpty()
-                && nodes.call(from, "FUNCTION", "DUMP") instanceof Reply.Bulk(byte[] payload)) {
-            Buffer restore = RespEncoder.command(
-                    ClusterWriter.ascii("FUNCTION"),
-                    ClusterWriter.ascii("RESTORE"),
-                    payload,
-                    ClusterWriter.ascii("REPLACE"));
-            Nodes.checked(to, "FUNCTION RESTORE", nodes.pipeline(to, restore, 1).getFirst());
-        }
     }
 }

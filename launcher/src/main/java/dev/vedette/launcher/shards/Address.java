@@ -12,6 +12,9 @@ import java.util.regex.Matcher;
 /** A node's client address. */
 record Address(String host, int port) {
 
+    /** The port of an address whose host is the path of a Unix socket. */
+    static final int UNIX_SOCKET = -1;
+
     private static final int DEFAULT_PORT = 6379;
 
     /** Parses HOST, HOST:PORT or [IPv6]:PORT. */
@@ -42,6 +45,6 @@ record Address(String host, int port) {
 
     @Override
     public String toString() {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return port == UNIX_SOCKET ? host : (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 }

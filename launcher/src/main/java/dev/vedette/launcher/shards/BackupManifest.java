@@ -26,7 +26,15 @@ record BackupManifest(List<Part> parts) {
      *
      * @param bytes the file's size, to detect a file from another backup; -1 if unknown
      */
-    record Part(Path file, SlotSet slots, long bytes) {}
+    record Part(Path file, SlotSet slots, long bytes) {
+
+        void requireRecordedSize() throws ToolException {
+            if (bytes >= 0 && file.toFile().length() != bytes) {
+                throw ToolException.damaged(
+                        file + " does not have the size that " + FILE_NAME + " records; it may be from another backup");
+            }
+        }
+    }
 
     /** Returns the manifest of a backup directory, or one that takes all keys from a single RDB file. */
     static BackupManifest read(Path source) throws ToolException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,13 +16,15 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             CreateCommand.class,
+            ReconcileCommand.class,
             StatusCommand.class,
             AddShardCommand.class,
             RemoveShardCommand.class,
             RebalanceCommand.class,
             ClusterBackupCommand.class,
             ClusterRestoreCommand.class,
-            ImportCommand.class
+            ImportCommand.class,
+            ExportCommand.class
         },
         description = "Creates, reshards, backs up and fills a cluster of servers with 'cluster-enabled yes'.")
 public final class ClusterCommand {
@@ -47,13 +50,24 @@ public final class ClusterCommand {
     }
 
     /**
-     * Runs {@code vedette cluster create} in this process without output, and returns when the cluster serves all slots.
+     * Runs {@code vedette cluster create} in this process, and returns when the cluster serves all slots.
      *
      * @param arguments the arguments after {@code create}
+     * @param waiting receives the reasons for long waits
      */
-    public static void create(List<String> arguments) throws IOException {
+    public static void create(List<String> arguments, Consumer<String> waiting) throws IOException {
         StringWriter output = new StringWriter();
-        if (execute(Stream.concat(Stream.of("create"), arguments.stream()).toList(), new PrintWriter(output)) != 0) {
+        PrintWriter filter = new PrintWriter(output) {
+            @Override
+            public void println(String line) {
+                if (line.startsWith(Nodes.WAITING)) {
+                    waiting.accept(line.substring(Nodes.WAITING.length()));
+                } else {
+                    super.println(line);
+                }
+            }
+        };
+        if (execute(Stream.concat(Stream.of("create"), arguments.stream()).toList(), filter) != 0) {
             throw new IOException(output.toString().strip());
         }
     }

@@ -44,6 +44,7 @@ final class ClusterRestoreCommand extends ClusterTool {
             out.println("Dry run: nothing was changed.");
             return 0;
         }
+        Replicas replicas = Replicas.of(nodes, masters);
         ProgressBar bar = new ProgressBar(out);
         try (ClusterWriter writer = new ClusterWriter(nodes, masters)) {
             for (BackupManifest.Part part : parts) {
@@ -59,6 +60,7 @@ final class ClusterRestoreCommand extends ClusterTool {
         } finally {
             bar.end();
         }
+        replicas.awaitWrites();
         out.println("Restored " + Table.count(keys, "key") + " to " + Table.count(masters.size(), "shard") + ".");
         return 0;
     }
@@ -67,10 +69,7 @@ final class ClusterRestoreCommand extends ClusterTool {
         long keys = 0;
         for (BackupManifest.Part part : parts) {
             keys += SnapshotLoad.count(part.file(), part.file().toString(), part.slots());
-            if (part.bytes() >= 0 && part.file().toFile().length() != part.bytes()) {
-                throw ToolException.damaged(part.file() + " does not have the size that " + BackupManifest.FILE_NAME
-                        + " records; it may be from another backup");
-            }
+            part.requireRecordedSize();
         }
         return keys;
     }

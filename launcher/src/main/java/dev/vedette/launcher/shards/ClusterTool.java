@@ -44,7 +44,7 @@ abstract class ClusterTool extends Tool {
         if (parent == null || parent.ownsProcess) {
             log = Connector.logOnlyWarnings();
         }
-        try (Nodes nodes = new Nodes(access)) {
+        try (Nodes nodes = new Nodes(access, out)) {
             return run(nodes, out);
         }
     }

@@ -61,6 +61,7 @@ final class CreateCommand extends ClusterTool {
             out.println("Dry run: nothing was changed.");
             return 0;
         }
+        Libraries libraries = Libraries.ofNewcomers(nodes, addresses);
         for (Placement.Group shard : shards) {
             nodes.call(shard.master(), Nodes.withRanges(shard.slots(), "CLUSTER", "ADDSLOTSRANGE"));
         }
@@ -70,12 +71,9 @@ final class CreateCommand extends ClusterTool {
         }
         for (Placement.Group shard : shards) {
             formation.awaitReady(shard.master(), shard.replicas());
+            libraries.copyTo(nodes, shard.master(), false, out);
         }
-        nodes.await(() -> nodes.map(shards.getFirst().master())
-                        .filter(map -> !map.hasAllVoters())
-                        .isPresent()
-                ? "the cluster is still adding voters"
-                : null);
+        formation.awaitVoters(shards.getFirst().master());
         out.println("Created a cluster of " + Table.count(shards.size(), "shard") + " on "
                 + Table.count(addresses.size(), "node") + ".");
         return 0;

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Joins empty nodes to a cluster and gives them their roles. */
@@ -37,7 +36,8 @@ final class Formation {
         if (cluster == null || cluster.byId(self.id()) == null) {
             if (seen.members().size() > 1) {
                 throw ToolException.refused(address + " already belongs to " + (cluster == null ? "a" : "another")
-                        + " cluster; remove it there, or run CLUSTER RESET on it");
+                        + " cluster; remove it there, or run CLUSTER RESET on it"
+                        + (cluster == null ? ". 'vedette cluster reconcile' finishes an interrupted create." : ""));
             }
             if (!self.slots().isEmpty() || !nodes.info(address).text("db0").isEmpty()) {
                 throw ToolException.refused(address + " is not empty; run FLUSHALL and CLUSTER RESET on it");
@@ -47,39 +47,58 @@ final class Formation {
         return self;
     }
 
-    /** Introduces the inspected nodes to a member, and waits until they all know each other. */
+    /** Accepts a node that the caller has checked. */
+    void add(Member self) {
+        newcomers.put(self.address(), self);
+    }
+
+    /** Introduces the accepted nodes to a member, and waits until they all know each other. */
     void join(Address member) throws ToolException {
-        Layout before = nodes.layout(member);
+        String memberId = nodes.layout(member).self().id();
         for (Member node : newcomers.values()) {
-            if (before.byId(node.id()) == null) {
-                nodes.call(
-                        member,
-                        "CLUSTER",
-                        "MEET",
-                        node.address().ip(),
-                        Integer.toString(node.address().port()),
-                        Integer.toString(node.clusterPort()));
+            String[] meet = {
+                "CLUSTER",
+                "MEET",
+                node.address().ip(),
+                Integer.toString(node.address().port()),
+                Integer.toString(node.clusterPort())
+            };
+            if (nodes.layout(member).byId(node.id()) == null) {
+                nodes.commit(member, meet);
             }
-        }
-        nodes.await(() -> {
-            for (Address address : Stream.concat(Stream.of(member), newcomers.keySet().stream())
-                    .toList()) {
-                Layout seen = nodes.layout(address);
-                for (Member node : newcomers.values()) {
-                    if (seen.byId(node.id()) == null || seen.byId(before.self().id()) == null) {
-                        return address + " does not see all other nodes. Check that their cluster ports are reachable,"
-                                + " and read the nodes' logs.";
-                    }
+            // MEET may reply before the node has joined, and then gives up after cluster-node-timeout.
+            nodes.await(() -> {
+                if (nodes.layout(member).byId(node.id()) != null) {
+                    return null;
                 }
-            }
-            return null;
-        });
+                nodes.call(member, meet);
+                return node + " has not joined. Check that its cluster port is reachable, and read its log.";
+            });
+        }
+        for (Address address : newcomers.keySet()) {
+            nodes.await(() -> {
+                Layout seen = nodes.layout(address);
+                return seen.byId(memberId) != null
+                                && newcomers.values().stream().allMatch(node -> seen.byId(node.id()) != null)
+                        ? null
+                        : address + " sees only " + Table.count(seen.members().size(), "node")
+                                + ". Check that the cluster ports are reachable, and read the nodes' logs.";
+            });
+        }
+    }
+
+    /** Waits until the cluster can lose a node without losing the majority of its voters. */
+    void awaitVoters(Address member) throws ToolException {
+        nodes.await(() -> nodes.map(member)
+                .filter(map -> !map.hasAllVoters())
+                .map(map -> "the cluster has " + map.voters().size() + " of " + map.wantedVoters() + " voters")
+                .orElse(null));
     }
 
     void replicate(Address master, List<Address> replicas) throws ToolException {
         String masterId = Objects.requireNonNull(newcomers.get(master)).id();
         for (Address replica : replicas) {
-            nodes.call(replica, "CLUSTER", "REPLICATE", masterId);
+            nodes.commit(replica, "CLUSTER", "REPLICATE", masterId);
         }
     }
 
@@ -88,7 +107,8 @@ final class Formation {
         nodes.await(() -> {
             for (Address replica : replicas) {
                 if (!nodes.info(replica).text("master_link_status").equals("up") || !nodes.isClusterUp(replica)) {
-                    return replica + " has not synchronized with its master " + master;
+                    return replica + " has not synchronized with its master " + master
+                            + Replicas.syncProgress(nodes.info(replica));
                 }
             }
             InfoFields info = nodes.info(master);

@@ -63,6 +63,11 @@ record Member(
                 new SlotSet(open));
     }
 
+    /** Describes a master outside cluster mode, which holds the keys of all slots. */
+    static Member standalone(Address address) {
+        return new Member("", address, 0, Set.of("master"), "", 0, SlotSet.of(0, SlotSet.SLOTS - 1), SlotSet.EMPTY);
+    }
+
     /** Parses {@code 7} or {@code 7-9}. */
     static SlotRange range(String text) {
         int dash = text.indexOf('-');

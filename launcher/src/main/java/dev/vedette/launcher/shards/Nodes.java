@@ -3,6 +3,7 @@ package dev.vedette.launcher.shards;
 import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.backup.AccessOptions;
 import dev.vedette.launcher.backup.Connector;
+import dev.vedette.launcher.backup.RestoreTarget;
 import dev.vedette.launcher.backup.ServerConnection;
 import dev.vedette.launcher.backup.ToolException;
 import dev.vedette.topology.ClusterMap;
@@ -12,19 +13,29 @@ import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends commands to nodes over cached connections, and turns failures into messages that name the node. One thread. */
 final class Nodes implements AutoCloseable {
 
+    static final String WAITING = "Waiting: ";
+
     private static final long POLL_MILLIS = 50;
+    private static final Pattern TRANSIENT =
+            Pattern.compile("^(CLUSTERDOWN|LOADING|TRYAGAIN)|[Tt]imed out|[Tt]ry again");
 
     /** A condition that is polled. */
     @FunctionalInterface
@@ -36,18 +47,37 @@ final class Nodes implements AutoCloseable {
 
     private final Connector connector;
     private final int timeoutSeconds;
+    private final PrintWriter out;
     private final Map<Address, ServerConnection> connections = new HashMap<>();
 
+    /** Waits without output. */
     Nodes(AccessOptions access) throws ToolException {
+        this(access, new PrintWriter(Writer.nullWriter()));
+    }
+
+    /** @param out receives the reasons for long waits */
+    Nodes(AccessOptions access, PrintWriter out) throws ToolException {
+        this(connector(access), access, out);
+    }
+
+    /** Takes ownership of the connector. */
+    Nodes(Connector connector, AccessOptions access, PrintWriter out) {
+        this.connector = connector;
+        this.timeoutSeconds = access.timeoutSeconds();
+        this.out = out;
+    }
+
+    private static Connector connector(AccessOptions access) throws ToolException {
         access.validate();
-        connector = new Connector(access);
-        timeoutSeconds = access.timeoutSeconds();
+        return new Connector(access);
     }
 
     /** Opens a connection that the caller owns. Thread-safe. */
     ServerConnection open(Address node) throws ToolException {
         try {
-            return connector.open(node.host(), node.port());
+            return node.port() == Address.UNIX_SOCKET
+                    ? RestoreTarget.open(connector)
+                    : connector.open(node.host(), node.port());
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect to " + failure.getMessage());
         }
@@ -166,9 +196,9 @@ final class Nodes implements AutoCloseable {
         }
     }
 
-    /** Polls until the condition holds. An unreachable node counts as not yet. Throws after the timeout. */
+    /** Polls until the condition holds. An unreachable node counts as not yet. Throws if the reason stays the same for the timeout. */
     void await(Condition condition) throws ToolException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        Patience patience = patience();
         while (true) {
             String missing;
             try {
@@ -179,11 +209,50 @@ final class Nodes implements AutoCloseable {
             if (missing == null) {
                 return;
             }
-            if (System.nanoTime() - deadline >= 0) {
-                throw ToolException.failed("gave up after " + timeoutSeconds + " s: " + missing);
+            patience.observe(missing);
+            if (patience.isExhausted()) {
+                throw ToolException.failed("gave up after " + timeoutSeconds + " s without progress: " + missing);
+            }
+            if (patience.shouldReport()) {
+                out.println(WAITING + missing);
+                out.flush();
             }
             pause(POLL_MILLIS);
         }
+    }
+
+    Patience patience() {
+        return new Patience(Duration.ofSeconds(timeoutSeconds), System::nanoTime);
+    }
+
+    /** Sends a repeatable change of the map until the voters commit or refuse it. */
+    void commit(Address node, String... command) throws ToolException {
+        AtomicReference<Reply> reply = new AtomicReference<>();
+        await(() -> {
+            reply.set(send(node, command));
+            return reply.get() instanceof Reply.Error(String error)
+                            && TRANSIENT.matcher(error).find()
+                    ? node + " has not completed " + String.join(" ", command) + ": " + error
+                    : null;
+        });
+        checked(node, command[0] + " " + command[1], Objects.requireNonNull(reply.get()));
+    }
+
+    /** Returns the value of a directive, or an empty string if the node does not reveal it. */
+    String setting(Address node, String directive) throws ToolException {
+        return fields(send(node, "CONFIG", "GET", directive)).getOrDefault(directive, "");
+    }
+
+    /** Returns the number of keys by database name, such as {@code db0}. */
+    static Map<String, Long> keysByDatabase(InfoFields info) {
+        Map<String, Long> keys = new TreeMap<>();
+        info.sections().values().stream()
+                .flatMap(section -> section.keySet().stream())
+                .filter(field -> field.matches("db[0-9]+"))
+                .forEach(field -> keys.put(
+                        field,
+                        InfoFields.whole(InfoFields.parts(info.text(field)).getOrDefault("keys", ""), 0)));
+        return keys;
     }
 
     /** Waits between two polls. */

@@ -62,7 +62,7 @@ final class Placement {
     }
 
     /** Rounds as redis-cli does, so that three shards get the familiar 0-5460, 5461-10922 and 10923-16383. */
-    private static int boundary(int shard, int count) {
+    static int boundary(int shard, int count) {
         return (int) Math.round((double) shard * SlotSet.SLOTS / count);
     }
 

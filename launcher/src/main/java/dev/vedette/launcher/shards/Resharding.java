@@ -130,6 +130,8 @@ final class Resharding {
                 return;
             }
             Member source = layout.masterOf(move.sourceId());
+            Libraries.of(nodes, source.address())
+                    .copyTo(nodes, target.address(), target.slots().isEmpty(), out);
             String failure = migrate(source.address(), target.address(), move.slots());
             if (failure == null) {
                 return;

@@ -4,7 +4,7 @@ import dev.vedette.launcher.backup.ToolException;
 import java.util.List;
 
 /**
- * The masters that a backup or an import reads from. A snapshot has all keys of the slots that its master owned both before
+ * The masters that a backup reads from. A snapshot has all keys of the slots that its master owned both before
  * and after it was taken, so the result is complete if {@link #requireUnchanged} passes at the end.
  */
 record SourceMasters(Nodes nodes, List<Member> masters) {

@@ -1,5 +1,6 @@
 package dev.vedette.launcher.shards;
 
+import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.backup.ToolException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,21 @@ final class StableCluster {
                     + "; run 'vedette cluster create' or 'redis-cli --cluster fix'");
         }
         return masters;
+    }
+
+    /** Returns the masters that hold a deployment's keys: those of the node's cluster, or the node itself. */
+    static List<Member> mastersOf(Nodes nodes, Address node) throws ToolException {
+        if (nodes.isInClusterMode(node)) {
+            return require(nodes, nodes.layout(node));
+        }
+        InfoFields info = nodes.info(node);
+        if (!info.text("role").equals("master")) {
+            throw ToolException.refused(node + " is not a master; it is "
+                    + (info.text("role").isEmpty()
+                            ? "a sentinel"
+                            : "a replica of " + info.text("master_host") + ":" + info.text("master_port")));
+        }
+        return List.of(Member.standalone(node));
     }
 
     /** Returns the fields of the node's migrations in progress. Empty for a server without CLUSTER MIGRATION. */

@@ -2,6 +2,7 @@ package dev.vedette.launcher.shards;
 
 import dev.vedette.launcher.backup.ToolException;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.topology.SlotSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -20,23 +21,25 @@ final class StreamRouter {
     private static final Set<String> SKIPPED = Set.of("ping", "replconf", "multi", "exec", "publish", "spublish");
 
     private final Address source;
+    private final SlotSet sourceSlots;
     private final boolean onlySource;
     private final ClusterWriter writer;
     private final KeyFinder finder;
     private String database = "0";
 
-    /** @param onlySource true if this master has the source's whole dataset */
-    StreamRouter(Address source, boolean onlySource, ClusterWriter writer, KeyFinder finder) {
+    StreamRouter(Address source, SlotSet sourceSlots, ClusterWriter writer, KeyFinder finder) {
         this.source = source;
-        this.onlySource = onlySource;
+        this.sourceSlots = sourceSlots;
+        this.onlySource = sourceSlots.size() == SlotSet.SLOTS;
         this.writer = writer;
         this.finder = finder;
     }
 
-    void route(byte[][] command) throws ToolException {
+    /** Returns false for a command that changes no data. */
+    boolean route(byte[][] command) throws ToolException {
         String name = ByteText.of(command[0]).toLowerCase(Locale.ROOT);
         if (SKIPPED.contains(name)) {
-            return;
+            return false;
         }
         switch (name) {
             case "select" -> database = ByteText.of(command[command.length - 1]);
@@ -53,6 +56,7 @@ final class StreamRouter {
                 write(name, command);
             }
         }
+        return !name.equals("select");
     }
 
     /** Every master of a source cluster repeats a change of the libraries, so it must be harmless to apply again. */
@@ -70,7 +74,10 @@ final class StreamRouter {
         switch (name) {
             case "del", "unlink" -> {
                 for (int i = 1; i < command.length; i++) {
-                    writer.send(ClusterWriter.slotOf(command[i]), command[0], command[i]);
+                    // A master also deletes its leftover keys of slots that another shard now owns.
+                    if (sourceSlots.contains(ClusterWriter.slotOf(command[i]))) {
+                        writer.send(ClusterWriter.slotOf(command[i]), command[0], command[i]);
+                    }
                 }
             }
             // MSETNX is in the stream only if it has set all its keys.
@@ -85,7 +92,7 @@ final class StreamRouter {
                         .mapToInt(ClusterWriter::slotOf)
                         .distinct()
                         .toArray();
-                require(slots.length > 0, command, "the cluster does not know this command or its keys");
+                require(slots.length > 0, command, "the target does not know this command or its keys");
                 require(slots.length == 1, command, "its keys are in different slots; give them a common hash tag");
                 writer.send(slots[0], command);
             }
@@ -95,7 +102,7 @@ final class StreamRouter {
     private void require(boolean condition, byte[][] command, String reason) throws ToolException {
         if (!condition) {
             throw ToolException.failed(
-                    "cannot import " + ClusterWriter.describe(command) + " from " + source + ": " + reason);
+                    "cannot copy " + ClusterWriter.describe(command) + " from " + source + ": " + reason);
         }
     }
 }

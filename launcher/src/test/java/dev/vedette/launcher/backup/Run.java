@@ -3,6 +3,7 @@ package dev.vedette.launcher.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.launcher.shards.RestoreCommand;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import java.io.IOException;

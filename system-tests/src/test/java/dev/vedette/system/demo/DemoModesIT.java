@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demo in quorum mode. */
+/** The demo in quorum mode and cluster mode. */
 class DemoModesIT {
 
     private static final String READY = "Ctrl-C stops everything.";
@@ -55,6 +55,20 @@ class DemoModesIT {
         try (RunningProgram demo = demo(FamilyPlan.onFreePorts(directory, 2, 2), "--quorum", "--sentinels", "2")) {
             assertEquals(1, demo.awaitExit());
             assertTrue(demo.out().contains("needs at least three sentinels"), demo.out());
+        }
+    }
+
+    @Test
+    void aClusterStartsWithoutWarnings() throws Exception {
+        int port = FamilyPlan.onFreePorts(directory, 0, 0).masterPort();
+        try (RunningProgram demo = Program.bin(
+                        "vedette", "demo", "--no-console", "--shards", 1, "--replicas", 0, "--port", port)
+                .in(directory)
+                .start()
+                .stopGracefully()) {
+            demo.awaitOutput(READY);
+            assertEquals("OK", TestClient.text(port, "SET", "greeting", "hello"));
+            assertEquals("", demo.err());
         }
     }
 }

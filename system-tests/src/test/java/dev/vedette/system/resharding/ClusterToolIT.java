@@ -4,12 +4,14 @@ import static dev.vedette.system.resharding.ManagedCluster.address;
 import static dev.vedette.system.resharding.ManagedCluster.assertFilled;
 import static dev.vedette.system.resharding.ManagedCluster.fill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -135,5 +137,98 @@ class ClusterToolIT {
         }
         assertEquals(
                 List.of("import-mode", "no"), TestClient.list(target.getLast().port(), "CONFIG", "GET", "import-mode"));
+    }
+
+    @Test
+    void reconcileFinishesAndExtendsAClusterAndFunctionsFollowTheSlots() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> nodes = cluster.start(4);
+            Node seed = nodes.getFirst();
+            cluster.call(seed, "CLUSTER", "ADDSLOTSRANGE", "0", "100");
+            cluster.expect(0, "1 shard on 1 node", "reconcile", "--replicas", 0, seed);
+            cluster.call(seed, "FUNCTION", "LOAD", LIBRARY);
+            cluster.call(seed, "SET", "a", "kept");
+            cluster.expect(0, "2 shards on 2", "reconcile", "--replicas", 0, "--no-rebalance", nodes.subList(0, 2));
+            cluster.expect(0, "Moved 8192", "rebalance", seed);
+            assertEquals("1", cluster.text(nodes.get(1), "FCALL", "one", "1", "a"));
+
+            cluster.expect(4, "cannot form 1 shard", "reconcile", nodes.subList(0, 3));
+            cluster.expect(0, "2 shards on 4", "reconcile", nodes);
+            assertEquals(1, cluster.keys(nodes.subList(2, 4)));
+            cluster.expect(0, "No slots need to move", "reconcile", nodes);
+        }
+    }
+
+    @Test
+    void anImportContinuesAfterFailoversAndAnExportBringsTheDataBack() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> redis = cluster.startProcesses(Maker.REDIS, 2);
+            cluster.expect(0, "Created", "create", redis);
+            List<Node> nodes = cluster.start(2);
+            cluster.expect(0, "Created", "create", "--replicas", 0, nodes);
+            Node first = redis.getFirst();
+            Node second = redis.getLast();
+            cluster.call(first, "RPUSH", "list", "1");
+            cluster.call(first, "FUNCTION", "LOAD", LIBRARY);
+            try (RunningProgram tool = cluster.tool(
+                            "import", "--follow", "--pause-source", 600, "--from", first, nodes.getFirst())
+                    .in(directory)
+                    .start()) {
+                tool.awaitOutput("In sync");
+                cluster.call(second, "CLUSTER", "FAILOVER");
+                tool.awaitOutput(address(second) + " with a partial resync");
+                cluster.call(second, "RPUSH", "list", "2");
+                first.awaitSynced(second);
+
+                // The import gets a write that the next master lacks.
+                cluster.call(first, "CONFIG", "SET", "masteruser", "nobody", "masterauth", "wrong");
+                cluster.call(first, "CLIENT", "KILL", "TYPE", "master");
+                cluster.call(second, "SET", "lost", "x");
+                Eventually.equal("the imported keys", 2L, () -> cluster.keys(nodes));
+                String killed = cluster.text(second, "CLUSTER", "MYID");
+                second.signal("KILL");
+                cluster.call(first, "CLUSTER", "FAILOVER", "TAKEOVER");
+                cluster.call(first, "CLUSTER", "FORGET", killed);
+                tool.awaitOutput(address(first) + " with a full sync");
+                Eventually.equal("a write", "3", () -> cluster.text(first, "RPUSH", "list", "3"));
+                finish(tool);
+            }
+            assertEquals(1, cluster.keys(nodes));
+            try (TestClient paused = first.connect()) {
+                paused.send("FLUSHALL");
+                first.awaitInfo("clients", "blocked_clients", "1");
+                cluster.call(first, "CLIENT", "UNPAUSE");
+                paused.read();
+            }
+
+            try (RedisClusterClient client = cluster.client(nodes.getFirst());
+                    RunningProgram tool = cluster.tool(
+                                    "export", "--follow", "--compare", "--to", first, nodes.getFirst())
+                            .in(directory)
+                            .start()) {
+                tool.awaitOutput("In sync");
+                fill(client, KEYS, 0);
+                finish(tool);
+            }
+            assertEquals(List.of("1", "2", "3"), TestClient.list(first.port(), "LRANGE", "list", "0", "-1"));
+            assertEquals(KEYS + 1, cluster.keys(List.of(first)));
+
+            try (RunningProgram tool = cluster.tool(
+                            "export", "--follow", "--merge", "--pause-source", 600, "--to", first, nodes.getFirst())
+                    .in(directory)
+                    .start()) {
+                tool.awaitOutput("In sync");
+                cluster.call(first, "SET", "key:1", "changed");
+                tool.signal("TERM");
+                assertEquals(1, tool.awaitExit(), tool.err());
+            }
+            assertEquals("OK", cluster.text(nodes.getFirst(), "SET", "b", "the pause has ended"));
+        }
+    }
+
+    private static void finish(RunningProgram tool) throws IOException {
+        tool.signal("TERM");
+        assertEquals(0, tool.awaitExit(), tool.out() + tool.err());
+        assertTrue(tool.out().contains("found no difference"), tool.out());
     }
 }
