@@ -77,7 +77,7 @@ class ChartRunningTest(unittest.TestCase):
 
     @contextlib.contextmanager
     def installing(self, values, *options):
-        """Runs Helm during the block, which must start the job that Helm waits for."""
+        """Runs Helm during the block, which must start the pods that Helm may wait for."""
         helm = subprocess.Popen([*DIE_WITH_TEST, *self.helm(values), *options], stdout=subprocess.DEVNULL)
         self.addCleanup(helm.kill)
         yield
@@ -218,18 +218,15 @@ class ChartRunningTest(unittest.TestCase):
 
             with self.installing("mode=cluster,cluster.shards=3"):
                 space.start_pods(8, QUICK)
-            space.pods["vedette-0"].main.run("vedette", "cluster", "add-shard", "--password-file", "/secrets/password", *POD_TLS,
-                                             *(f"vedette-{i}.vedette.cluster.svc:6379" for i in (0, 4, 5)))
             self.await_cluster(servers + ["vedette-4", "vedette-5"], replicas=3)
             self.assertNotEqual("0", self.cli("vedette-4", "dbsize"))
             self.assertEqual(list(KEYS), [self.in_pod(master, "get", key) for key in KEYS])
 
     def test_cluster_with_a_write_quorum(self):
         with self.namespace("cluster-quorum") as space:
-            # With --wait, Helm runs the job only once the servers are ready.
+            # The job must run while Helm waits for the servers.
             with self.installing("mode=cluster,console.enabled=false,cluster.shards=1,cluster.replicasPerShard=2,cluster.writeQuorum=true",
                                  "--wait"):
-                space.start_pods(3, QUICK)
                 space.start_pods(4, QUICK)
             servers = [f"vedette-{i}" for i in range(3)]
             master = self.masters(servers)[0]

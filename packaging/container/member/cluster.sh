@@ -2,21 +2,18 @@
 # Creating a cluster, and the planned failover of one shard.
 
 create_cluster() {
-  local nodes node info addresses=() tls=()
+  local nodes node addresses=() options=()
   read -ra nodes <<< "${NODES:?}"
   for node in "${nodes[@]}"; do
-    until info=$("$ask" "$node" "$port" CLUSTER INFO 2> /dev/null); do
+    until "$ask" "$node" "$port" CLUSTER INFO > /dev/null 2>&1; do
       note "waiting for $node"
       sleep 2
     done
-    if [[ $info == *cluster_slots_assigned:16384* ]]; then
-      note "$node already belongs to a cluster; nothing to do"
-      return
-    fi
     addresses+=("$node:$port")
   done
-  [ -z "${TLS_DIR:-}" ] || tls=(--tls --cacert "$TLS_DIR/ca.crt" --cert "$TLS_DIR/tls.crt" --key "$TLS_DIR/tls.key")
-  exec vedette cluster create "${addresses[@]}" --replicas "${REPLICAS:-1}" "${tls[@]}"
+  [ -z "${TLS_DIR:-}" ] || options=(--tls --cacert "$TLS_DIR/ca.crt" --cert "$TLS_DIR/tls.crt" --key "$TLS_DIR/tls.key")
+  [ "${REBALANCE:-true}" = true ] || options+=(--no-rebalance)
+  exec vedette cluster reconcile "${addresses[@]}" --replicas "${REPLICAS:-1}" "${options[@]}"
 }
 
 # Requests a failover from one of this master's replicas. Fails if it has none.

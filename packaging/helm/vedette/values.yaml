@@ -69,9 +69,11 @@ sentinel:
   tolerations: []
 
 cluster:
-  # These two apply when the cluster is created. Later changes only add or remove pods; see the manual.
+  # Raising either of these adds the new pods to the cluster. Before lowering one, see the manual.
   shards: 3
   replicasPerShard: 1
+  # Each install and upgrade gives all shards equal shares of the slots. Turn this off to keep your own weights.
+  rebalance: true
   # Turns quorum mode on in every shard. Use at least two replicas per shard.
   writeQuorum: false
 

@@ -9,15 +9,15 @@ spec:
   ports:
     - {name: redis, port: 6379}
 ---
-# Joins the servers into a cluster, unless they already form one.
+# Creates, finishes or extends the cluster. It is not a hook: with --wait, hooks run only once the servers are ready, and
+# those are ready only once they have joined. A Job cannot be changed, so each revision has its own.
 apiVersion: batch/v1
 kind: Job
-metadata:
-  {{- include "vedette.metadata" (list . "-create" "create") | nindent 2 }}
-  annotations:
-    helm.sh/hook: post-install,post-upgrade
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+{{- $revision := list .Release.Revision .Chart.Version .Chart.AppVersion (omit .Values "auth" "clusterSecret") .Values.auth.existingSecret .Values.clusterSecret.existingSecret }}
+metadata: {{- include "vedette.metadata" (list . (printf "-create-%s" (toJson $revision | sha256sum | trunc 8)) "create") | nindent 2 }}
 spec:
+  # An attempt can fail while a rolling update restarts the servers.
+  backoffLimit: 20
   template:
     metadata:
       labels:
@@ -33,6 +33,7 @@ spec:
             {{- include "vedette.memberEnv" (list . $name 6379) | nindent 12 }}
             - {name: NODES, value: "{{ include "vedette.hosts" (list $name (include "vedette.serverCount" .)) }}"}
             - {name: REPLICAS, value: "{{ .Values.cluster.replicasPerShard }}"}
+            - {name: REBALANCE, value: "{{ ne (toString .Values.cluster.rebalance) "false" }}"}
           resources:
             requests: {cpu: 100m, memory: 256Mi}
             limits: {memory: 256Mi}

@@ -40,6 +40,9 @@ spec:
           env:
             {{- include "vedette.memberEnv" (list . $name 26379) | nindent 12 }}
             - {name: CONFIG, value: /config/sentinel.conf}
+            {{- if eq .Values.mode "quorum" }}
+            - {name: MUST_VOTE, value: "yes"}
+            {{- end }}
             - {name: DOWN_AFTER_MILLISECONDS, value: "{{ int .Values.sentinel.downAfterMilliseconds }}"}
             # The initial master. After that, the sentinels track the current one.
             - {name: FIRST_MASTER, value: "{{ include "vedette.hosts" (list $servers 1) }}"}

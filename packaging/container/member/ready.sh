@@ -1,0 +1,34 @@
+# shellcheck shell=bash disable=SC2154 # vedette-member and its parts share variables
+# The readiness probe. It decides which pods get traffic, and when a rolling update may stop the next one.
+
+not_ready() {
+  note "not ready: $*"
+  exit 1
+}
+
+check_ready() {
+  local reply info
+  reply=$(own PING)
+  [ "$reply" = PONG ] || not_ready "${reply:-no reply}"
+  info=$(own INFO) || not_ready "${info:-no reply}"
+  case $info in
+    *sentinel_masters:*) check_sentinel ;;
+    *cluster_joined:0*) not_ready "the node has not joined a cluster that has slots" ;;
+    *master_link_down_since_seconds:-1*) not_ready "the replica has not synchronized since it started" ;;
+    *quorum_status:waiting*) not_ready "the voters have not confirmed this server's role" ;;
+    *quorum_in_sync_self:0*) not_ready "the server is not in the in-sync set" ;;
+  esac
+}
+
+check_sentinel() {
+  local status name value state='' voter=''
+  status=$(own SENTINEL QUORUM STATUS "$family") || not_ready "$family: ${status:-no reply}"
+  while read -r name && read -r value; do
+    case $name in state) state=$value ;; role) voter=$value ;; esac
+  done <<< "$status"
+  case $state/$voter in
+    */leader | */follower | observing/*) ;; # A group with five voters needs no more.
+    off/*) [ -z "${MUST_VOTE:-}" ] || not_ready "the sentinel has not found a master in quorum mode" ;;
+    *) not_ready "the sentinel does not vote; its state is $state" ;;
+  esac
+}
