@@ -3,7 +3,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 
-.PHONY: test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
+.PHONY: test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
 .PHONY: bench format
@@ -44,8 +44,8 @@ test-kubernetes: packaging-tools image ## Check the Helm chart, and run each mod
 test-release: packaging-tools ## Check the newest release, and run its demo on a machine without Java. Needs root.
 	$(PACKAGING_TEST) test_release
 
-test-upgrade: jars ## Upgrade a deployment under writes, from an earlier commit (FROM=eb1c6ed) to this checkout.
-	$(MAVEN_ENV) scripts/test-upgrade.sh $(or $(FROM),eb1c6ed)
+test-upgrade: jars ## Upgrade a deployment under writes, from an earlier commit (FROM=44afb3a) to this checkout.
+	$(MAVEN_ENV) scripts/test-upgrade.sh $(or $(FROM),44afb3a)
 
 tools: ## List the missing linters and test tools, then install them.
 	@scripts/install-test-tools.sh
@@ -85,7 +85,10 @@ test-history: ## Check client histories under faults, for Redis and quorum mode.
 	bench/check_history.py $(ARGS)
 
 test-cluster: ## Test cluster mode with redis-cli --cluster, beside Redis's replies, with four client libraries and through failovers; 5 min.
-	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT,ClusterFailoverIT ARGS=-Dvedette.cluster=yes
+	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT,ClusterFailoverIT
+
+test-drill: ## Rehearse the runbook three times on a quorum group and on a cluster. Needs root for the full disk; 15 min. SEED=42 sets the order.
+	@$(MAKE) test-one T=RunbookDrillIT ARGS="-Dvedette.drill.rounds=3 -Dvedette.drill.shards=2 -Dvedette.drill.seed=$(or $(SEED),2)"
 
 test-control-plane: ## Check the Raft log's size over 100,000 changes, and the control traffic of 1,000 simulated nodes; 3 min.
 	@$(MAKE) test-one T=ConsensusMemberIT ARGS=-Dvedette.raft.changes=100000

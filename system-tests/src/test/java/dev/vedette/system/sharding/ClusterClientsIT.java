@@ -14,13 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Four libraries write and verify through every change of a cluster's shape. No acknowledged write may be lost. */
 @Isolated("eight servers; a starved one would count as failed")
-@EnabledIfSystemProperty(named = "vedette.cluster", matches = "yes", disabledReason = "make test-cluster runs it")
 class ClusterClientsIT {
 
     private final List<VerifyingWriter> writers = new ArrayList<>();

@@ -9,18 +9,18 @@ import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.TestClient;
+import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The control plane of cluster mode, with real servers. */
-@EnabledIfSystemProperty(named = "vedette.cluster", matches = "yes", disabledReason = "make test-cluster runs it")
 class ClusterFailoverIT {
 
     /** A key in slot 0. */
@@ -116,6 +116,74 @@ class ClusterFailoverIT {
                     () -> reply(master, "CLUSTER", "RECOVER-SHARD"),
                     reply -> reply.startsWith("Promoted"));
             ShardedCluster.awaitAgreement(nodes);
+        }
+    }
+
+    @Test
+    void forceNeedsNoMasterTakeoverNeedsNoMajorityAndALoadingNodeIsNotOnline(@TempDir Path home) throws IOException {
+        // The timeout is so long that no automatic failover can explain a promotion.
+        try (ShardedCluster cluster = new ShardedCluster(home, Maker.VEDETTE, "cluster-node-timeout 900000")) {
+            List<Node> nodes = cluster.start(3);
+            Node first = nodes.get(0);
+            Node second = nodes.get(1);
+            Node third = nodes.get(2);
+            Program.bin(
+                            "vedette",
+                            "cluster",
+                            "create",
+                            "--replicas",
+                            2,
+                            nodes.stream().map(ShardedCluster::address).toList())
+                    .output();
+            reply(first, "DEBUG", "POPULATE", "5000");
+            assertEquals("OK", reply(first, "SET", KEY, "a"));
+            third.awaitSynced(first);
+            reply(third, "SAVE");
+            third.signal("KILL");
+            third.start("--key-load-delay", "30000", "--loading-process-events-interval-bytes", "1024");
+            third.awaitInfo("persistence", "loading", "1");
+            assertEquals("loading", health(third, third));
+            Eventually.equal("the health on another node", "loading", () -> health(first, third));
+            assertEquals("OK", reply(third, "CONFIG", "SET", "key-load-delay", "0"));
+            Eventually.equal("the health after loading", "online", () -> health(first, third));
+            second.awaitSynced(first);
+            third.awaitSynced(first);
+
+            first.signal("STOP");
+            promote(second, "FORCE");
+            Eventually.equal("a write after FORCE", "2", () -> reply(second, "APPEND", KEY, "b"));
+            third.awaitSynced(second);
+
+            second.signal("STOP");
+            promote(third, "TAKEOVER");
+            Eventually.equal("a write after TAKEOVER", "3", () -> reply(third, "APPEND", KEY, "c"));
+            for (Node node : List.of(first, second)) {
+                node.signal("CONT");
+                awaitRedirect(node, third);
+                node.awaitSynced(third);
+            }
+        }
+    }
+
+    /** An attempt gives up after some seconds, which an election on a busy machine may exceed. */
+    private static void promote(Node replica, String mode) {
+        Eventually.holds(mode, () -> {
+            reply(replica, "CLUSTER", "FAILOVER", mode);
+            Eventually.holds(
+                    Duration.ofSeconds(20),
+                    "the promotion",
+                    () -> assertEquals("master", replica.info("replication", "role")));
+        });
+    }
+
+    private static String health(Node asked, Node node) throws IOException {
+        try (TestClient client = asked.connect()) {
+            return client.call("CLUSTER", "SHARDS").elements().stream()
+                    .flatMap(shard -> shard.elements().getLast().elements().stream())
+                    .filter(fields -> fields.elements().get(3).equals(new Reply.Int(node.port())))
+                    .map(fields -> String.valueOf(fields.elements().getLast().text()))
+                    .findAny()
+                    .orElseThrow();
         }
     }
 

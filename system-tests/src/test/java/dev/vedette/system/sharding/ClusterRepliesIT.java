@@ -16,11 +16,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends the same commands to a cluster of two Redis nodes and to one of ours, and compares the replies. */
-@EnabledIfSystemProperty(named = "vedette.cluster", matches = "yes", disabledReason = "make test-cluster runs it")
 class ClusterRepliesIT {
 
     @Test

@@ -18,13 +18,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Takes one cluster through every change that {@code redis-cli --cluster} offers. */
-@EnabledIfSystemProperty(named = "vedette.cluster", matches = "yes", disabledReason = "make test-cluster runs it")
 class RedisCliIT {
 
     private static final int KEYS = 1000;
@@ -34,7 +32,7 @@ class RedisCliIT {
 
     @Test
     void everySubcommandWorksAndKeepsTheKeys(@TempDir Path directory) throws IOException {
-        try (ShardedCluster cluster = new ShardedCluster(directory, Maker.VEDETTE)) {
+        try (ShardedCluster cluster = new ShardedCluster(directory, Maker.VEDETTE, "appendonly yes")) {
             List<Node> nodes = new ArrayList<>(cluster.create(3, 0));
             Node first = nodes.getFirst();
             String seed = address(first);
@@ -49,7 +47,7 @@ class RedisCliIT {
                 nodes.add(added);
                 awaitAgreement(nodes);
                 reshard(first, added, 20);
-                // Nearly all weight stays where it is, because every moved slot costs three commits.
+
                 String weight = id(added) + "=0.005";
                 redisCli("rebalance", seed, "--cluster-threshold", "0.01", "--cluster-weight", weight);
                 assertTrue(Integer.parseInt(added.info("cluster", "cluster_my_slots")) > 20);
@@ -66,12 +64,36 @@ class RedisCliIT {
                 awaitAgreement(nodes);
                 assertEquals("1", added.info("cluster", "cluster_known_nodes"));
 
+                reshardAndCrash(nodes);
                 assertTrue(check(first).contains(KEYS + " keys in 3 masters"));
                 for (int i = 0; i < KEYS; i++) {
                     assertEquals("value" + i, client.get(key(i)));
                 }
             }
         }
+    }
+
+    /** The last slots are not in the map yet when all nodes are killed. */
+    private static void reshardAndCrash(List<Node> nodes) throws IOException {
+        Node to = nodes.getLast();
+        int slots = Integer.parseInt(to.info("cluster", "cluster_my_slots")) + 300;
+        redisCli(
+                "reshard",
+                address(to),
+                "--cluster-from",
+                id(nodes.getFirst()),
+                "--cluster-to",
+                id(to),
+                "--cluster-slots",
+                300);
+        for (Node node : nodes.reversed()) {
+            node.signal("KILL");
+        }
+        for (Node node : nodes) {
+            node.start();
+        }
+        awaitAgreement(nodes);
+        to.awaitInfo("cluster", "cluster_my_slots", Integer.toString(slots));
     }
 
     private static String key(int number) {
