@@ -30,6 +30,7 @@
     <module>libraries/net</module>
     <module>libraries/tls</module>
     <module>libraries/topology</module>
+    <module>libraries/controller</module>
     <module>libraries/consensus</module>
     <module>libraries/bus</module>
     <module>libraries/metrics</module>
@@ -94,6 +95,7 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-consensus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-metrics</artifactId><version>${project.version}</version></dependency>
@@ -101,6 +103,7 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-acl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId><version>${project.version}</version></dependency>
@@ -165,7 +168,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${jvm.flags} ${unit.test.jit} -XX:+UseSerialGC -Xmx2g -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>${jvm.flags} ${unit.test.jit} -XX:+UseSerialGC -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
             <includes><include>**/*Test.java</include></includes>
             <failIfNoTests>false</failIfNoTests>
           </configuration>
@@ -173,7 +176,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${jvm.flags} ${quick.jit} -Xmx2g -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>${jvm.flags} ${quick.jit} -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
             <includes><include>**/*IT.java</include></includes>
             <environmentVariables><VEDETTE_FORCE_IO_THREADS>${vedette.io.threads}</VEDETTE_FORCE_IO_THREADS></environmentVariables>
           </configuration>

@@ -24,6 +24,7 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-acl</artifactId></dependency>

@@ -120,3 +120,18 @@ tests:
           - exp_labels: { instance: "s:26379", master_name: m, severity: warning }
             exp_annotations:
               summary: "s:26379 cannot reach 1 of the voters of m. Restart or replace them."
+
+  - name: a blocked group
+    interval: 1m
+    input_series:
+      - series: vedette_voter_status{instance="s:26379", master_name="m", state="blocked", role="leader"}
+        values: 1x2
+      - series: vedette_voter_status{instance="s:26379", master_name="n", state="ok", role="leader"}
+        values: 1x2
+    alert_rule_test:
+      - alertname: QuorumGroupBlocked
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { instance: "s:26379", master_name: m, state: blocked, role: leader, severity: critical }
+            exp_annotations:
+              summary: "m cannot commit writes. Run SENTINEL QUORUM STATUS on s:26379."

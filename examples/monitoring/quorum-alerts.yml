@@ -9,6 +9,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot commit writes. quorum_blocked_advice in its INFO replication says what to do."
 
+      # Also fires when the master is down, and so exports nothing.
+      - alert: QuorumGroupBlocked
+        expr: vedette_voter_status{state="blocked"} == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.master_name }} cannot commit writes. Run SENTINEL QUORUM STATUS on {{ $labels.instance }}."
+
       - alert: QuorumReplicaOutOfSync
         expr: vedette_quorum_in_sync_self == 0
         for: 5m

@@ -18,7 +18,7 @@ import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
 import dev.vedette.launcher.system.StateFileLock;
-import dev.vedette.sentinel.cluster.ClusterPortException;
+import dev.vedette.sentinel.clusterport.ClusterPortException;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;

@@ -120,6 +120,18 @@ class DirectionsTest {
                     .or(target(owner(resideInAPackage("java.time.."))).and(target(nameMatching("now|systemDefault")))));
 
     @ArchTest
+    static final ArchRule theControllerHasNoIo = noClasses()
+            .that()
+            .resideInAPackage("dev.vedette.controller..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                    "java\\.(net|security|time|util\\.concurrent)\\..*|.*\\.(Files|Thread|Random|UUID|Vertx|Context|LocalDisk)")
+            .orShould()
+            .callMethodWhere(target(nameMatching("currentTimeMillis|nanoTime")))
+            .because("a seed must replay its simulation");
+
+    @ArchTest
     static final ArchRule sentinelGoesOneWay = layeredArchitecture()
             .consideringOnlyDependenciesInAnyPackage(SENTINEL)
             .layer("verticle")
@@ -131,7 +143,7 @@ class DirectionsTest {
             .layer("quorum")
             .definedBy("dev.vedette.sentinel.quorum..")
             .layer("cluster")
-            .definedBy("dev.vedette.sentinel.cluster..")
+            .definedBy("dev.vedette.sentinel.clusterport..")
             .layer("control")
             .definedBy("dev.vedette.sentinel.control..")
             .layer("observe")
@@ -147,7 +159,7 @@ class DirectionsTest {
             .whereLayer("act")
             .mayOnlyBeAccessedByLayers("verticle")
             .whereLayer("quorum")
-            .mayOnlyBeAccessedByLayers("verticle", "serve", "cluster")
+            .mayOnlyBeAccessedByLayers("verticle", "serve")
             .whereLayer("cluster")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("observe")

@@ -59,6 +59,7 @@ final class RunningSentinel {
                 options.config()
                         .directory()
                         .resolve("quorum-" + options.config().anyPort()),
+                options.config().electionTimeoutMs(),
                 options.config().bindSourceAddress(),
                 outgoing,
                 credentials,
@@ -105,7 +106,6 @@ final class RunningSentinel {
                     runtime.use(persisted.restore());
                     return server.open();
                 })
-                .compose(open -> quorum.load())
                 .compose(loaded -> {
                     options.listening().run();
                     decider.begin(effectQueue);

@@ -1,6 +1,7 @@
 package dev.vedette.store;
 
 import dev.vedette.commands.CommandTable;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.change.ReplicationState;
@@ -18,7 +19,7 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.MasterConnection;
-import dev.vedette.store.control.ControlAgent;
+import dev.vedette.store.control.ControlledStore;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.family.persistence.Reload;
@@ -220,19 +221,18 @@ public final class StoreServer {
         loader = new DumpLoader(config, dataset.persistence, snapshotEnvironment, scripting::checkLibraries);
         snapshots = new Snapshots(keyspace, config, dataset.persistence, snapshotEnvironment, saving, records::tell);
         shutdown = new Shutdown(instance, dataset, clients, dispatcher, saving, appendOnly, environment);
-        ControlAgent agent =
-                new ControlAgent(instance, dataset, clients, dispatcher, roles, records, snapshotEnvironment);
-        control = agent;
+        ControlledStore controlled =
+                new ControlledStore(instance, dataset, clients, dispatcher, roles, records, snapshotEnvironment);
+        control = controlled.agent;
         ConfigSaver configSaver =
                 new ConfigSaver(config, users::describeForRewrite, environment::aside, betweenCommands);
-        agent.connect(
-                replicationReports, records, failover, () -> configSaver.saveInBackground(this::logRewriteFailure));
+        controlled.connect(replicationReports, failover, () -> configSaver.saveInBackground(this::logRewriteFailure));
         Runnable endIteration = environment::changed;
         clients.commits.onOpened(endIteration);
-        replicasFirst.beforeSending(() -> agent.endIteration(endIteration));
+        replicasFirst.beforeSending(() -> controlled.endIteration(endIteration));
         shutdown.onSaved(() -> {
             logRewriteFailure(configSaver.finish());
-            agent.shutDown();
+            controlled.shutDown();
         });
         OtherServers otherServers = environment.otherServers();
         datasetLoader = new DatasetLoader(
@@ -255,7 +255,7 @@ public final class StoreServer {
                         clients,
                         commands,
                         dispatcher,
-                        agent,
+                        control,
                         environment.controlPlane(),
                         environment.messageLinks(),
                         betweenCommands)
@@ -272,7 +272,7 @@ public final class StoreServer {
                         memory.headroom,
                         commands,
                         dispatcher,
-                        agent,
+                        control,
                         cluster.moves::afterCommit,
                         saving,
                         snapshotEnvironment,
@@ -328,16 +328,7 @@ public final class StoreServer {
      */
     ReplicationInbox newInbox(Runnable onGarbage, Context context) {
         FullSync fullSync = new FullSync(
-                instance,
-                dataset,
-                scripting,
-                roles,
-                master,
-                saving,
-                appendOnly,
-                loader,
-                onGarbage,
-                control::fullSyncBegins);
+                instance, dataset, scripting, roles, master, saving, appendOnly, loader, onGarbage, control);
         return new ReplicationInbox(
                 instance.clock,
                 dataset,

@@ -312,7 +312,7 @@ public final class StoreVerticle extends VerticleBase {
     public void halt() {
         if (server != null && clients != null) {
             clients.hangUp();
-            server.control.halt();
+            server.control.stop(null);
             server.appendOnly.abandon();
             server.saving.cancel();
             server.snapshots.cancelAll();

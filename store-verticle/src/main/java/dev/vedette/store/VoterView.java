@@ -3,27 +3,18 @@ package dev.vedette.store;
 import dev.vedette.acl.Acl;
 import dev.vedette.acl.User;
 import dev.vedette.bus.local.ClusterNode;
-import dev.vedette.bus.local.ToStore;
 import dev.vedette.commands.Args;
-import dev.vedette.store.client.Pauses;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.CurrentEncryption;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.instance.Settings;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.MapChange;
-import dev.vedette.topology.MapRules;
-import dev.vedette.topology.NodeReport;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the voter of a cluster-mode server access to its store. Runs on the store's event loop. */
@@ -36,14 +27,14 @@ final class VoterView implements ClusterNode {
     private final Context context;
     private final StoreServer server;
     private final ServerConfig config;
-    private final ControlAgent agent;
+
     private final CurrentEncryption encryption;
 
     VoterView(Context context, StoreServer server, CurrentEncryption encryption) {
         this.context = context;
         this.server = server;
         this.config = server.instance.config;
-        this.agent = server.control;
+
         this.encryption = encryption;
     }
 
@@ -62,6 +53,7 @@ final class VoterView implements ClusterNode {
                 config.getString("bind-source-addr"),
                 config.getString("cluster-announce-ip"),
                 config.getLong("cluster-node-timeout"),
+                config.getLong("voter-election-timeout"),
                 config.peerLogin());
     }
 
@@ -80,7 +72,7 @@ final class VoterView implements ClusterNode {
         if (!loopback && config.getBool("protected-mode") && server.users.isDefaultOpen()) {
             return "DENIED The node is in protected mode and has no password; set a password, or protected-mode no";
         }
-        User user = server.users.acl().find(credentials.size() == 2 ? credentials.getFirst() : Acl.DEFAULT);
+        User user = server.users.acl().find(userName(credentials));
         if (credentials.isEmpty() && (user == null || user.requiresLogin())) {
             return "NOAUTH The node requires authentication" + REMEDY;
         }
@@ -89,133 +81,37 @@ final class VoterView implements ClusterNode {
                 || (!credentials.isEmpty() && !user.acceptsPassword(ByteText.bytes(credentials.getLast())))) {
             return "WRONGPASS The node rejects the user name or password" + REMEDY;
         }
+        return mayControl(user) ? null : "NOPERM User " + user.name() + " may not run CONTROL" + REMEDY;
+    }
+
+    private static String userName(List<String> credentials) {
+        return credentials.size() == 2 ? credentials.getFirst() : Acl.DEFAULT;
+    }
+
+    private boolean mayControl(User user) {
         Args put = Args.of("CONTROL", "PUT", "");
-        return user.check(Objects.requireNonNull(server.commands.declared("control|put")), put, 0) == null
-                ? null
-                : "NOPERM User " + user.name() + " may not run CONTROL" + REMEDY;
+        return user.check(Objects.requireNonNull(server.commands.declared("control|put")), put, 0) == null;
     }
 
     @Override
-    public @Nullable ClusterMap map() {
-        return agent.map();
+    public BooleanSupplier permission(List<String> credentials) {
+        Acl acl = server.users.acl();
+        User user = acl.find(userName(credentials));
+        return () -> user != null && user.equals(acl.find(user.name())) && user.isEnabled() && mayControl(user);
     }
 
     @Override
-    public void onMap(Runnable listener) {
-        agent.onMap(map -> listener.run());
+    public void loginRefused(List<String> credentials, String peer) {
+        server.users.acl().recordFailedLogin(userName(credentials), peer);
     }
 
     @Override
-    public boolean isLone() {
-        return agent.isLone();
-    }
-
-    @Override
-    public NodeReport report() {
-        return agent.report();
-    }
-
-    @Override
-    public Future<NodeReport> poll(long sequence, long timeoutMs) {
-        NodeReport now = report();
-        if (timeoutMs <= 0 || now.sequence() != sequence) {
-            return Future.succeededFuture(now);
-        }
-        Promise<NodeReport> changed = Promise.promise();
-        Runnable check = () -> {
-            NodeReport report = report();
-            if (report.sequence() != sequence) {
-                changed.tryComplete(report);
-            }
-        };
-        long timer = context.owner().setTimer(timeoutMs, id -> changed.tryComplete(report()));
-        agent.watchReport(check);
-        return changed.future().andThen(done -> {
-            agent.unwatchReport(check);
-            context.owner().cancelTimer(timer);
-        });
-    }
-
-    @Override
-    public void reachedAt(String host) {
-        var _ = betweenScripts(() -> {
-            agent.reachedAt(host);
-            return Future.succeededFuture();
-        });
+    public ControlAgent agent() {
+        return server.control;
     }
 
     @Override
     public void votersReached() {
         Objects.requireNonNull(server.cluster).state.voterHeard();
-    }
-
-    @Override
-    public Future<Void> put(ClusterMap map) {
-        return outcome(done -> agent.put(map, done));
-    }
-
-    @Override
-    public Future<ClusterMap> handOver(String voterAddress, int featureLevel) {
-        return betweenScripts(() -> {
-            ClusterMap lone = agent.map();
-            if (lone == null || !agent.isLone()) {
-                return Future.failedFuture("the node has just joined another cluster");
-            }
-            ClusterMap first = MapRules.apply(lone, new MapChange.SetVoters(List.of(voterAddress)))
-                    .map()
-                    .after(new MapChange.RaiseFeatureLevel(featureLevel));
-            return put(first).map(first);
-        });
-    }
-
-    @Override
-    public Future<Void> fence(long generation) {
-        return betweenScripts(() -> outcome(done -> agent.fence(generation, done)));
-    }
-
-    @Override
-    public Future<Long> pauseWrites(long durationMs) {
-        return betweenScripts(() -> {
-            server.clients.pauses.begin(Pauses.Purpose.FAILOVER, server.instance.clock.nowMillis() + durationMs, false);
-            return Future.succeededFuture(server.dataset.changes.offset());
-        });
-    }
-
-    @Override
-    public void resumeWrites() {
-        server.instance.clock.tick();
-        server.clients.pauses.end(Pauses.Purpose.FAILOVER);
-    }
-
-    @Override
-    public boolean isLinked() {
-        return server.dataset.replication.isReplica() && server.dataset.replication.link == ToStore.LinkState.CONNECTED;
-    }
-
-    @Override
-    public long keyCount() {
-        return server.dataset.keyspace.size();
-    }
-
-    private <T> Future<T> betweenScripts(Supplier<Future<T>> action) {
-        Promise<T> result = Promise.promise();
-        server.dispatcher.scripts().afterwards(() -> {
-            server.instance.clock.tick();
-            action.get().onComplete(result);
-        });
-        return result.future();
-    }
-
-    private Future<Void> outcome(Consumer<Consumer<@Nullable String>> action) {
-        Promise<Void> result = Promise.promise();
-        server.instance.clock.tick();
-        action.accept(error -> {
-            if (error == null) {
-                result.complete();
-            } else {
-                result.fail(error);
-            }
-        });
-        return result.future();
     }
 }

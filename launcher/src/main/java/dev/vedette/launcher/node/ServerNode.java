@@ -9,7 +9,7 @@ import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.system.OomScore;
 import dev.vedette.replication.ReplicationVerticle;
-import dev.vedette.sentinel.cluster.ClusterVoter;
+import dev.vedette.sentinel.clusterport.ClusterVoter;
 import dev.vedette.store.ServerProcess;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.command.NodeFacts;

@@ -161,9 +161,18 @@ public final class Acl {
         return client.inTransaction() ? "multi" : "toplevel";
     }
 
+    /** Records in the ACL LOG a failed login on a connection that is not a client, such as one to the cluster port. */
+    public void recordFailedLogin(String name, String connection) {
+        record(connection, new SecurityLog.Violation(Denial.Reason.AUTH, "toplevel", "AUTH", name));
+    }
+
     private void record(AclClient client, SecurityLog.Violation violation) {
+        record(client.describe(), violation);
+    }
+
+    private void record(String client, SecurityLog.Violation violation) {
         host.denials().add(violation.reason());
-        log.add(violation, host.nowMillis(), client.describe(), Long.parseLong(host.setting("acllog-max-len")));
+        log.add(violation, host.nowMillis(), client, Long.parseLong(host.setting("acllog-max-len")));
     }
 
     // ------------------------------------------------------------------ user management

@@ -80,7 +80,7 @@ public final class User {
         return name;
     }
 
-    boolean isEnabled() {
+    public boolean isEnabled() {
         return enabled;
     }
 

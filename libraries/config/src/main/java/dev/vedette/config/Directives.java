@@ -58,6 +58,8 @@ public final class Directives {
             "write-quorum",
             "write-quorum-timeout",
             "write-quorum-reads",
+            "write-quorum-auto-recover",
+            "voter-election-timeout",
             RedisVersion.DIRECTIVE,
             "repl-assumed-replica-version",
             "dump-payload-format",
@@ -307,6 +309,8 @@ public final class Directives {
                             : "argument must be 'off', 'majority' or a number of at least 2"),
             integer("write-quorum-timeout", 5000, 100, INT_MAX),
             choice("write-quorum-reads", "linearizable", List.of("linearizable", "committed")),
+            yesNo("write-quorum-auto-recover", false),
+            integer("voter-election-timeout", 500, 200, 60_000, IMMUTABLE),
 
             // Monitoring.
             integer("slowlog-log-slower-than", 10000, -1, LONG_MAX).renamed("commandlog-execution-slower-than"),

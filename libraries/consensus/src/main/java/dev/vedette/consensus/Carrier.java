@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import dev.vedette.controller.Voter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 

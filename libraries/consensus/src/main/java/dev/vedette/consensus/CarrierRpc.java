@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import dev.vedette.controller.Voter;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -37,8 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** The sending half of the Ratis transport. Ratis calls it on its own threads, which block until the reply arrives. */
 final class CarrierRpc implements RaftServerRpc, ServerFactory {
 
-    private static final long TIMEOUT_MS = 1_000;
-    private static final long SNAPSHOT_TIMEOUT_MS = 5_000;
     private static final long RETRY_SNAPSHOT_MS = 100;
 
     /** Sends a request from any thread, and returns the payload of its reply. */
@@ -47,15 +46,15 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     }
 
     private final Sender sender;
-    private final int timeoutFactor;
+    private final long electionTimeoutMs;
     private final Map<RaftPeerId, Voter> peers = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<Buffer>> inFlight = new ConcurrentHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean open;
 
-    CarrierRpc(Sender sender, int timeoutFactor) {
-        this.timeoutFactor = timeoutFactor;
+    CarrierRpc(Sender sender, long electionTimeoutMs) {
+        this.electionTimeoutMs = electionTimeoutMs;
         this.sender = sender;
     }
 
@@ -124,7 +123,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
         if (!open || to == null) {
             throw new IOException("not connected");
         }
-        long timeoutMs = timeoutFactor * (kind == Envelope.Kind.INSTALL_SNAPSHOT ? SNAPSHOT_TIMEOUT_MS : TIMEOUT_MS);
+        long timeoutMs = electionTimeoutMs * (kind == Envelope.Kind.INSTALL_SNAPSHOT ? 10 : 2);
         CompletableFuture<Buffer> reply = sender.send(to, kind, Buffer.buffer(request.toByteArray()), timeoutMs);
         long thread = Thread.currentThread().threadId();
         inFlight.put(thread, reply);

@@ -1,8 +1,14 @@
 package dev.vedette.consensus;
 
 import dev.vedette.consensus.Envelope.Kind;
-import dev.vedette.consensus.VoterStatus.Role;
+import dev.vedette.controller.Identity;
+import dev.vedette.controller.Log;
+import dev.vedette.controller.Verdict;
+import dev.vedette.controller.Voter;
+import dev.vedette.controller.VoterStatus;
+import dev.vedette.controller.VoterStatus.Role;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapChange;
 import io.vertx.core.Context;
@@ -20,41 +26,26 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process's part in the Raft group that replicates the map. It starts as a spare, which loads no Ratis class, and
- * becomes a voter through {@link #found} or when a leader adds it.
- *
- * <p>Call all methods on the context given to {@link #open}. None of them blocks, and all futures and notifications
- * complete on that context.
+ * The controller's {@link Log} on Apache Ratis. A spare loads no Ratis class. Call all methods on the given context, on which all futures and
+ * notifications complete.
  */
-public final class ConsensusMember {
+public final class ConsensusMember implements Log {
 
     private static final long TICK_MS = 100;
     private static final long SPARE_TICK_MS = 500;
-    private static final long REQUEST_TIMEOUT_MS = 3_000;
-    private static final long MEMBERSHIP_TIMEOUT_MS = 15_000;
+
     private static final long MAINTENANCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Receives notifications on the member's context. */
-    public interface Listener {
-
-        /**
-         * Receives committed maps in order. Versions may be skipped, and after a restart the first maps may be older
-         * than ones that were delivered before.
-         */
-        void onMap(ClusterMap map);
-
-        /** Receives the status when it has changed. */
-        void onStatus(VoterStatus status);
-    }
-
     private final Context context;
-    private final Listener listener;
+    private final Path directory;
+    private final long requestTimeoutMs;
     private final Peers peers;
     private final Workers workers;
     private final Lifecycle lifecycle;
     private final AtomicBoolean refreshQueued = new AtomicBoolean();
-    private final ElectionBackoff backoff = new ElectionBackoff();
-    private String address;
+    private Runnable changed = () -> {};
+    private @Nullable String suspension;
+    private String address = "";
     private @Nullable ClusterMap map;
     private VoterStatus status = VoterStatus.inactive(null);
     private long timer = -1;
@@ -66,46 +57,49 @@ public final class ConsensusMember {
     private boolean recordingVoters;
     private boolean changingVoters;
 
-    private ConsensusMember(Context context, Path directory, String address, Carrier carrier, Listener listener) {
+    /** @param electionTimeoutMs the shortest time without a heartbeat after which a follower starts an election */
+    public ConsensusMember(Context context, Path directory, long electionTimeoutMs, Carrier carrier) {
         this.context = context;
-        this.address = address;
-        this.listener = listener;
-        this.peers = new Peers(context, carrier, this::self, this::voteReplied);
-        this.workers = new Workers(context);
-        this.lifecycle = new Lifecycle(directory, this::sender, this::queueRefresh);
+        this.directory = directory;
+        requestTimeoutMs = Math.max(3_000, 6 * electionTimeoutMs);
+        peers = new Peers(context, carrier, this::self);
+        workers = new Workers(context);
+        lifecycle = new Lifecycle(directory, electionTimeoutMs, this::sender, this::queueRefresh);
     }
 
-    /**
-     * Opens the directory, creating it if necessary, and resumes voting if it holds a group. Unusable files do not fail
-     * the future; they give the role {@link Role#FAILED}. The listener is first called after the future has completed.
-     *
-     * @param address this member's address, in the form that the carrier uses
-     */
-    public static Future<ConsensusMember> open(
-            Context context, Path directory, String address, Carrier carrier, Listener listener) {
-        ConsensusMember member = new ConsensusMember(context, directory, address, carrier, listener);
-        return member.workers.run(member.lifecycle::open).map(opened -> {
-            member.status = member.currentStatus();
-            member.scheduleTick();
-            context.runOnContext(v -> {
-                listener.onStatus(member.status);
-                member.refresh();
-            });
-            return member;
+    @Override
+    public Future<Void> open(Runnable listener) {
+        changed = listener;
+        return workers.run(lifecycle::open).andThen(_ -> {
+            if (!closed) {
+                scheduleTick();
+                refresh();
+                changed.run();
+            }
         });
     }
 
-    /** Returns this member's id and address. The id changes when the member leaves a group or loses its files. */
-    public Voter self() {
+    @Override
+    public Path directory() {
+        return directory;
+    }
+
+    @Override
+    public void suspend(@Nullable String reason) {
+        suspension = reason;
+        refresh();
+    }
+
+    private Voter self() {
         return new Voter(lifecycle.state().id(), address);
     }
 
-    /** Changes the address that this member announces with each request. */
+    @Override
     public void setAddress(String newAddress) {
         address = newAddress;
     }
 
-    /** Returns this member's description, as {@link #identify} returns it to others. */
+    @Override
     public Identity identity() {
         Lifecycle.State state = lifecycle.state();
         Founding founding = state.founding();
@@ -113,31 +107,28 @@ public final class ConsensusMember {
                 new Voter(state.id(), address),
                 founding == null ? null : founding.clusterId(),
                 founding == null ? 0 : founding.map().generation(),
-                state.error() != null);
+                state.error() != null,
+                FeatureLevel.LATEST);
     }
 
-    /** Returns the newest committed map that this member knows, or null if it is not a voter. */
+    @Override
     public @Nullable ClusterMap map() {
         return map;
     }
 
-    /** Returns the status, which is at most 100 ms old. */
+    @Override
     public VoterStatus status() {
         return status;
     }
 
-    /** Queries the member at an address. If it is a voter of this group that has moved, its new address is adopted. */
+    @Override
     public Future<Identity> identify(String peerAddress) {
-        return peers.send(new Voter("", peerAddress), Kind.IDENTIFY, "", Buffer.buffer(), REQUEST_TIMEOUT_MS)
+        return peers.send(new Voter("", peerAddress), Kind.IDENTIFY, "", Buffer.buffer(), requestTimeoutMs)
                 .map(reply -> Payloads.identity(reply, peerAddress))
                 .onSuccess(identity -> peers.learn(identity.voter()));
     }
 
-    /**
-     * Starts a group. Call it with the same founding on each voter that it names; the first leader also reaches those
-     * that were missed. Idempotent. A newer generation of the same cluster replaces this member's group. Fails if the
-     * founding does not name this member's id, or if the member belongs to any other group.
-     */
+    @Override
     public Future<Void> found(Founding founding) {
         String id = self().id();
         if (!founding.voters().containsKey(id)) {
@@ -146,36 +137,28 @@ public final class ConsensusMember {
         return enter(founding, id);
     }
 
-    /**
-     * Commits a change through the leader, retrying through an election.
-     *
-     * @return a future that fails if the outcome is unknown: the change may still be committed later
-     */
+    @Override
     public Future<Verdict> propose(MapChange change) {
-        return toLeader(Kind.PROPOSE, Payloads.change(change), REQUEST_TIMEOUT_MS)
-                .map(Payloads::verdict);
+        return toLeader(Kind.PROPOSE, Payloads.change(change), requestTimeoutMs).map(Payloads::verdict);
     }
 
-    /**
-     * Adds a spare, removes a voter, or replaces one with the other in a single step. Idempotent. The map's voters
-     * follow shortly afterwards, and a removed voter becomes a spare once it reaches the leader.
-     */
+    @Override
     public Future<Void> changeVoters(@Nullable Voter add, @Nullable String removeId) {
         JsonObject request = JsonObject.of("remove", removeId);
         if (add != null) {
             request.put("add", add.id()).put("address", add.address());
         }
-        return toLeader(Kind.CHANGE_VOTERS, request.toBuffer(), MEMBERSHIP_TIMEOUT_MS)
+        return toLeader(Kind.CHANGE_VOTERS, request.toBuffer(), 5 * requestTimeoutMs)
                 .mapEmpty();
     }
 
-    /** Deletes this member's group and makes it a spare with a new id. The other voters are not notified. */
+    @Override
     public Future<Void> leave() {
         String id = self().id();
         return workers.run(() -> lifecycle.leave(id)).andThen(done -> refresh());
     }
 
-    /** Stops Ratis and all threads. The directory is kept. */
+    @Override
     public Future<Void> close() {
         if (closed) {
             return Future.succeededFuture();
@@ -197,6 +180,9 @@ public final class ConsensusMember {
 
     private Future<Buffer> handle(Envelope request) {
         Lifecycle.State state = lifecycle.state();
+        if (suspension != null || timer < 0) {
+            throw new ConsensusException(address + " is waiting for its disk");
+        }
         if (request.kind() == Kind.IDENTIFY) {
             return Future.succeededFuture(Payloads.identity(identity()));
         }
@@ -277,7 +263,7 @@ public final class ConsensusMember {
     }
 
     private Future<?> invite(Voter voter, Founding founding) {
-        return peers.send(voter, Kind.JOIN, "", Payloads.founding(founding), MEMBERSHIP_TIMEOUT_MS / 2);
+        return peers.send(voter, Kind.JOIN, "", Payloads.founding(founding), 2 * requestTimeoutMs);
     }
 
     /** Only an up-to-date leader can tell that a voter is out of the group for good. */
@@ -288,13 +274,15 @@ public final class ConsensusMember {
                 && now.term() >= request.payload().toJsonObject().getLong("term")
                 && !changingVoters
                 && replica.membershipIsStable()
-                && now.voters().stream().noneMatch(voter -> voter.id().equals(id));
+                && !now.hasVoter(id);
     }
 
     private CarrierRpc.Sender sender(String groupId) {
         return (to, kind, payload, timeoutMs) -> {
             CompletableFuture<Buffer> reply = new CompletableFuture<>();
-            context.runOnContext(v -> peers.send(to, kind, groupId, payload, timeoutMs)
+            context.runOnContext(v -> (suspension == null
+                            ? peers.send(to, kind, groupId, payload, timeoutMs)
+                            : Future.<Buffer>failedFuture(suspension))
                     .onSuccess(reply::complete)
                     .onFailure(reply::completeExceptionally));
             return reply;
@@ -323,11 +311,8 @@ public final class ConsensusMember {
         boolean statusChanged = !now.sameAs(status);
         map = newest;
         status = now;
-        if (newest != null && mapChanged) {
-            listener.onMap(newest);
-        }
-        if (statusChanged) {
-            listener.onStatus(now);
+        if (mapChanged || statusChanged) {
+            changed.run();
         }
         if (replica != null && newest != null && now.role() == Role.LEADER) {
             recordVoters(replica, newest, false);
@@ -338,7 +323,7 @@ public final class ConsensusMember {
         Lifecycle.State state = lifecycle.state();
         RaftReplica replica = state.replica();
         String failure = replica == null ? null : replica.failure();
-        String error = failure == null ? state.error() : lifecycle.unusable(failure);
+        String error = suspension != null ? suspension : failure == null ? state.error() : lifecycle.unusable(failure);
         if (error != null || state.founding() == null) {
             return VoterStatus.inactive(error);
         }
@@ -358,8 +343,7 @@ public final class ConsensusMember {
 
     /** Copies the voters' current addresses into the map. */
     private void recordVoters(RaftReplica replica, ClusterMap current, boolean evenIfEqual) {
-        List<String> addresses =
-                status.voters().stream().map(Voter::address).sorted().toList();
+        List<String> addresses = status.addresses();
         if (!recordingVoters
                 && replica.membershipIsStable()
                 && (evenIfEqual || !current.voters().equals(addresses))) {
@@ -378,14 +362,15 @@ public final class ConsensusMember {
 
     private void tick() {
         refresh();
-        lifecycle.timeoutFactor =
-                backoff.update(status.term(), status.role() == Role.FOLLOWER && status.leader() != null, nowMs());
-        if (closed || System.nanoTime() - maintainedNs < MAINTENANCE_PERIOD_NS) {
+        Lifecycle.State state = lifecycle.state();
+        RaftReplica replica = state.replica();
+        if (replica != null && status.role() == Role.LEADER) {
+            replica.heartbeat(); // Ratis's own period follows the leader's timeout, which a follower may not share
+        }
+        if (closed || suspension != null || System.nanoTime() - maintainedNs < MAINTENANCE_PERIOD_NS) {
             return;
         }
         maintainedNs = System.nanoTime();
-        Lifecycle.State state = lifecycle.state();
-        RaftReplica replica = state.replica();
         Founding founding = state.founding();
         if (replica != null && founding != null) {
             Set<Voter> known = new LinkedHashSet<>(status.voters());
@@ -405,24 +390,12 @@ public final class ConsensusMember {
                 known.forEach(voter -> checkMembership(voter, state));
             }
         }
-        // Ratis reads its timeouts only when it starts.
-        boolean needsRestart = replica == null
-                ? state.error() != null && !state.damaged()
-                : !replica.isRunning() || replica.timeoutFactor != lifecycle.timeoutFactor;
+
+        boolean needsRestart = replica == null ? state.error() != null && !state.damaged() : !replica.isRunning();
         if (needsRestart && !restarting) {
             restarting = true;
             workers.run(lifecycle::open).onComplete(done -> restarting = false);
         }
-    }
-
-    private void voteReplied(long roundTripMs) {
-        if (status.leader() == null) {
-            backoff.voteReplied(roundTripMs, nowMs());
-        }
-    }
-
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private void inviteMissedFounders(Founding founding) {
@@ -440,7 +413,7 @@ public final class ConsensusMember {
         }
         Buffer query = JsonObject.of("term", status.term()).toBuffer();
         long askedNs = contactNs;
-        peers.send(other, Kind.CHECK_MEMBERSHIP, state.groupId(), query, REQUEST_TIMEOUT_MS)
+        peers.send(other, Kind.CHECK_MEMBERSHIP, state.groupId(), query, requestTimeoutMs)
                 .onSuccess(reply -> {
                     if (reply.toJsonObject().getBoolean("removed")
                             && contactNs == askedNs

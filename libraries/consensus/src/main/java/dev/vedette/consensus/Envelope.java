@@ -2,6 +2,7 @@ package dev.vedette.consensus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vedette.controller.Voter;
 import io.vertx.core.buffer.Buffer;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

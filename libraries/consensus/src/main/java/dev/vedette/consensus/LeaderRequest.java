@@ -1,5 +1,7 @@
 package dev.vedette.consensus;
 
+import dev.vedette.controller.Voter;
+import dev.vedette.controller.VoterStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

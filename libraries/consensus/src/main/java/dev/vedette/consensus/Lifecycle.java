@@ -39,11 +39,9 @@ final class Lifecycle {
     private final VoterDirectory directory;
     private final Function<String, CarrierRpc.Sender> senders;
     private final Runnable changed;
+    private final long electionTimeoutMs;
     private volatile State state = State.spare("");
     private boolean closed;
-
-    /** The factor for the election timeouts, from the next start of Ratis on. */
-    volatile int timeoutFactor = 1;
 
     /**
      * Creates the lifecycle without touching the directory.
@@ -51,10 +49,11 @@ final class Lifecycle {
      * @param senders returns the sender for a group id
      * @param changed called on any thread when the map or the status may have changed
      */
-    Lifecycle(Path directory, Function<String, CarrierRpc.Sender> senders, Runnable changed) {
+    Lifecycle(Path directory, long electionTimeoutMs, Function<String, CarrierRpc.Sender> senders, Runnable changed) {
         this.directory = new VoterDirectory(directory);
         this.senders = senders;
         this.changed = changed;
+        this.electionTimeoutMs = electionTimeoutMs;
     }
 
     /** Returns the current state. Does not block. */
@@ -153,7 +152,7 @@ final class Lifecycle {
                 id,
                 founding,
                 fresh,
-                timeoutFactor,
+                electionTimeoutMs,
                 senders.apply(Payloads.groupId(founding)),
                 changed);
     }

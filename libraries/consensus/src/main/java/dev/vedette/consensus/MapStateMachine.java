@@ -1,6 +1,6 @@
 package dev.vedette.consensus;
 
-import dev.vedette.file.Fsync;
+import dev.vedette.controller.Verdict;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapRules;
 import dev.vedette.topology.Outcome;
@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
@@ -38,12 +39,14 @@ final class MapStateMachine extends BaseStateMachine {
     }
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+    private final Path groupDirectory;
     private final Observer observer;
     private volatile ClusterMap map;
     private volatile boolean paused;
     private volatile @Nullable Throwable failure;
 
-    MapStateMachine(ClusterMap first, Observer observer) {
+    MapStateMachine(ClusterMap first, Path groupDirectory, Observer observer) {
+        this.groupDirectory = groupDirectory;
         this.map = first;
         this.observer = observer;
     }
@@ -56,6 +59,25 @@ final class MapStateMachine extends BaseStateMachine {
     @Nullable
     Throwable failure() {
         return failure;
+    }
+
+    /** Stops this voter, and returns the cause. */
+    IOException fail(IOException cause) {
+        failure = cause;
+        observer.changed();
+        return cause;
+    }
+
+    /** Ratis only logs a failed write of the membership, which a snapshot would then make impossible to rebuild. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto membership) {
+        try {
+            if (RaftFiles.membershipIndex(groupDirectory) < index) {
+                throw new IOException("raft-meta.conf could not be written");
+            }
+        } catch (IOException unsaved) {
+            var _ = fail(unsaved);
+        }
     }
 
     @Override
@@ -75,14 +97,10 @@ final class MapStateMachine extends BaseStateMachine {
         return paused ? LifeCycle.State.PAUSED : LifeCycle.State.RUNNING;
     }
 
-    /** Loads the snapshot that the leader has installed. Ratis does not fsync it. */
+    /** Loads the snapshot that the leader has installed. */
     @Override
     public void reinitialize() throws IOException {
-        SingleFileSnapshotInfo installed = storage.loadLatestSnapshot();
-        Path file = installed.getFile().getPath();
-        SnapshotFile.fsync(file);
-        Fsync.parentOf(file.resolveSibling(""));
-        load(installed);
+        load(storage.loadLatestSnapshot());
         paused = false;
         observer.changed();
     }
@@ -121,10 +139,17 @@ final class MapStateMachine extends BaseStateMachine {
 
     @Override
     public long takeSnapshot() throws IOException {
+        if (failure != null) {
+            throw new IOException("the voter has failed", failure);
+        }
         TermIndex last = getLastAppliedTermIndex();
         Path file = storage.getSnapshotFile(last.getTerm(), last.getIndex()).toPath();
-        storage.updateLatestSnapshot(
-                new SingleFileSnapshotInfo(new FileInfo(file, SnapshotFile.write(file, map)), last));
+        try {
+            storage.updateLatestSnapshot(
+                    new SingleFileSnapshotInfo(new FileInfo(file, SnapshotFile.write(file, map)), last));
+        } catch (IOException unsaved) {
+            throw fail(unsaved); // Ratis would only log it
+        }
         return last.getIndex();
     }
 

@@ -2,6 +2,9 @@ package dev.vedette.consensus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vedette.controller.Identity;
+import dev.vedette.controller.Verdict;
+import dev.vedette.controller.Voter;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapChange;
@@ -60,6 +63,7 @@ final class Payloads {
         return JsonObject.of("id", identity.voter().id(), "clusterId", identity.clusterId())
                 .put("generation", identity.generation())
                 .put("failed", identity.failed())
+                .put("featureLevel", identity.featureLevel())
                 .toBuffer();
     }
 
@@ -69,6 +73,7 @@ final class Payloads {
                 new Voter(json.getString("id"), address),
                 json.getString("clusterId"),
                 json.getLong("generation"),
-                json.getBoolean("failed"));
+                json.getBoolean("failed"),
+                json.getInteger("featureLevel", 0));
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import dev.vedette.controller.Voter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -7,7 +8,6 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -19,12 +19,11 @@ final class Peers {
     private final Context context;
     private final Carrier carrier;
     private final Supplier<Voter> self;
-    private final LongConsumer voteTimes;
+
     private final Map<String, String> addresses = new HashMap<>();
 
-    /** @param voteTimes receives the round-trip time in milliseconds of each answered vote request, even a late one */
-    Peers(Context context, Carrier carrier, Supplier<Voter> self, LongConsumer voteTimes) {
-        this.voteTimes = voteTimes;
+    Peers(Context context, Carrier carrier, Supplier<Voter> self) {
+
         this.context = context;
         this.carrier = carrier;
         this.self = self;
@@ -51,7 +50,7 @@ final class Peers {
     /** Sends a request and returns the payload of its reply, on the context. */
     Future<Buffer> send(Voter to, Envelope.Kind kind, String groupId, Buffer payload, long timeoutMs) {
         Voter target = locate(to);
-        long sentNs = System.nanoTime();
+
         Promise<Buffer> reply = Promise.promise();
         long timer = context.owner()
                 .setTimer(
@@ -62,9 +61,7 @@ final class Peers {
                 .onComplete(result -> context.runOnContext(v -> {
                     context.owner().cancelTimer(timer);
                     if (result.succeeded()) {
-                        if (kind == Envelope.Kind.REQUEST_VOTE) {
-                            voteTimes.accept((System.nanoTime() - sentNs) / 1_000_000);
-                        }
+
                         reply.tryComplete(result.result());
                     } else {
                         reply.tryFail(result.cause());

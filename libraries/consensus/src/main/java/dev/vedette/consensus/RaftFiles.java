@@ -2,10 +2,14 @@ package dev.vedette.consensus;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.vedette.file.Fsync;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,11 +21,13 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * Checks a group's directory before Ratis opens it, without changing it. Ratis would recreate missing files and shorten
+ * Checks a group's directory before Ratis opens it. Ratis would recreate missing files and shorten
  * a truncated log, after which the voter could contradict its earlier votes and acknowledgements.
+ * If nothing that was promised is missing, the remains of interrupted writes are removed.
  */
 final class RaftFiles {
 
@@ -29,9 +35,20 @@ final class RaftFiles {
     private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
     private static final Pattern VOTED_FOR = Pattern.compile("(?m)^votedFor=[\\w-]*\\R");
 
+    private static final int HEADER_BYTES = 8;
+    private static final int CHECKSUM_BYTES = 4;
+
     private final Path directory;
     private long lastIndex = -1;
     private long lastTerm;
+    private long acknowledged;
+    private final List<Path> unfinishedSnapshots = new ArrayList<>();
+
+    /** The entries and bytes of the last segment that was read, up to its first invalid entry. */
+    private long validEntries;
+
+    private long validBytes;
+    private boolean torn;
 
     private RaftFiles(Path directory) {
         this.directory = directory;
@@ -52,14 +69,33 @@ final class RaftFiles {
             throw new DamagedFileException(current, "it is missing");
         }
         verifySnapshot();
-        verifyMembership(current.resolve("raft-meta.conf"), lastIndex >= 0);
+        if (lastIndex >= 0 || Files.exists(current.resolve("raft-meta.conf"))) {
+            var _ = membershipIndex(directory);
+        }
+        acknowledged = AcknowledgedIndex.read(acknowledgedIndex(directory));
         Path newest = verifyLog(current);
-        long acknowledged = AcknowledgedIndex.read(acknowledgedIndex(directory));
         if (lastIndex < acknowledged) {
             throw new DamagedFileException(
                     newest, "the log ends at entry " + lastIndex + ", but entry " + acknowledged + " was acknowledged");
         }
         verifyVote(current.resolve("raft-meta"));
+        for (Path snapshot : unfinishedSnapshots) {
+            Files.delete(snapshot); // Ratis would load it if there is no other
+        }
+        if (torn) {
+            try (FileChannel segment = FileChannel.open(newest, StandardOpenOption.WRITE)) {
+                segment.truncate(validEntries == 0 ? 0 : validBytes).force(true);
+            }
+        }
+    }
+
+    static void fsyncSnapshots(Path groupDirectory) throws IOException {
+        for (Path file : list(groupDirectory.resolve("sm"))) {
+            if (SnapshotFile.isComplete(file)) {
+                SnapshotFile.fsync(file);
+            }
+        }
+        Fsync.path(groupDirectory);
     }
 
     private void verifySnapshot() throws IOException {
@@ -67,7 +103,9 @@ final class RaftFiles {
         for (Path file : list(directory.resolve("sm"))) {
             Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
             // A snapshot without its checksum file is incomplete, and the log has not been purged for it.
-            if (name.matches() && SnapshotFile.isComplete(file) && Long.parseLong(name.group(2)) > lastIndex) {
+            if (name.matches() && !SnapshotFile.isComplete(file)) {
+                unfinishedSnapshots.add(file);
+            } else if (name.matches() && Long.parseLong(name.group(2)) > lastIndex) {
                 newest = file;
                 lastTerm = Long.parseLong(name.group(1));
                 lastIndex = Long.parseLong(name.group(2));
@@ -78,20 +116,18 @@ final class RaftFiles {
         }
     }
 
-    private static void verifyMembership(Path file, boolean required) throws IOException {
+    /** Returns the log index of the stored membership. */
+    static long membershipIndex(Path groupDirectory) throws IOException {
+        Path file = groupDirectory.resolve("current/raft-meta.conf");
         if (!Files.exists(file)) {
-            if (required) {
-                throw new DamagedFileException(file, "it is missing");
-            }
-            return;
+            throw new DamagedFileException(file, "it is missing");
         }
         try {
-            if (LogEntryProto.parseFrom(Files.readAllBytes(file))
-                            .getConfigurationEntry()
-                            .getPeersCount()
-                    == 0) {
+            LogEntryProto entry = LogEntryProto.parseFrom(Files.readAllBytes(file));
+            if (entry.getConfigurationEntry().getPeersCount() == 0) {
                 throw new DamagedFileException(file, "it lists no voters");
             }
+            return entry.getIndex();
         } catch (InvalidProtocolBufferException malformed) {
             throw new DamagedFileException(file, "it cannot be parsed");
         }
@@ -99,7 +135,7 @@ final class RaftFiles {
 
     /** Reads all segments. Returns the newest one, or the directory if there is none. */
     private Path verifyLog(Path current) throws IOException {
-        Map<Long, Path> segments = new TreeMap<>();
+        TreeMap<Long, Path> segments = new TreeMap<>();
         for (Path file : list(current)) {
             Matcher name = SEGMENT.matcher(String.valueOf(file.getFileName()));
             if (name.matches()) {
@@ -114,7 +150,11 @@ final class RaftFiles {
                 throw new DamagedFileException(
                         newest, "the snapshot or segment with entry " + (start - 1) + " is missing");
             }
-            long end = start + countEntries(newest) - 1;
+            read(newest);
+            long end = start + validEntries - 1;
+            if (torn && (end < acknowledged || !newest.endsWith("log_inprogress_" + segments.lastKey()))) {
+                throw new DamagedFileException(newest, "an entry is corrupt");
+            }
             if (!newest.endsWith("log_inprogress_" + start) && !newest.endsWith("log_" + start + "-" + end)) {
                 throw new DamagedFileException(newest, "it ends at entry " + end);
             }
@@ -123,20 +163,26 @@ final class RaftFiles {
         return newest;
     }
 
-    private int countEntries(Path segment) throws IOException {
+    private void read(Path segment) throws IOException {
         if (!Files.isReadable(segment)) {
             throw new AccessDeniedException(segment.toString());
         }
+        validEntries = 0;
+        validBytes = HEADER_BYTES;
         try {
-            return LogSegment.readSegmentFile(
+            LogSegment.readSegmentFile(
                     segment.toFile(),
                     LogSegmentPath.matchLogSegment(segment).getStartEnd(),
                     RatisSettings.MAX_BATCH,
                     CorruptionPolicy.EXCEPTION,
                     null,
-                    entry -> lastTerm = Math.max(lastTerm, entry.getTerm()));
+                    entry -> {
+                        lastTerm = Math.max(lastTerm, entry.getTerm());
+                        validEntries++;
+                        validBytes += CodedOutputStream.computeMessageSizeNoTag(entry) + (long) CHECKSUM_BYTES;
+                    });
         } catch (IOException | RuntimeException corrupt) {
-            throw new DamagedFileException(segment, "an entry is corrupt");
+            torn = true;
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.vedette.consensus;
 
+import dev.vedette.controller.Voter;
+import dev.vedette.controller.VoterStatus;
 import dev.vedette.file.FileErrors;
 import dev.vedette.file.Fsync;
 import dev.vedette.topology.ClusterMap;
@@ -41,10 +43,8 @@ import org.jspecify.annotations.Nullable;
 /** One running Ratis server. Thread-safe. Methods block unless they only return state. */
 final class RaftReplica {
 
-    private static final long UNRESPONSIVE_MS = 1_000;
-
-    /** The factor from {@link ElectionBackoff} with which Ratis was started. */
-    final int timeoutFactor;
+    private final long electionTimeoutMs;
+    private final Path groupDirectory;
 
     private final RaftServer server;
     private final RaftServer.Division division;
@@ -66,24 +66,24 @@ final class RaftReplica {
             String selfId,
             Founding founding,
             boolean fresh,
-            int timeoutFactor,
+            long electionTimeoutMs,
             CarrierRpc.Sender sender,
             Runnable changed)
             throws IOException {
         RatisSettings.silenceLogging();
         String groupId = Payloads.groupId(founding);
-        Path groupDirectory = directory.resolve(groupId);
+        groupDirectory = directory.resolve(groupId);
         if (fresh) {
             AcknowledgedIndex.create(RaftFiles.acknowledgedIndex(Files.createDirectories(groupDirectory)));
         } else {
             RaftFiles.verify(groupDirectory);
         }
         AcknowledgedIndex bound = AcknowledgedIndex.open(RaftFiles.acknowledgedIndex(groupDirectory));
-        CarrierRpc rpc = new CarrierRpc(sender, timeoutFactor);
-        this.timeoutFactor = timeoutFactor;
+        CarrierRpc rpc = new CarrierRpc(sender, electionTimeoutMs);
+        this.electionTimeoutMs = electionTimeoutMs;
         acknowledged = bound;
         transport = rpc;
-        machine = new MapStateMachine(founding.map(), new MapStateMachine.Observer() {
+        machine = new MapStateMachine(founding.map(), groupDirectory, new MapStateMachine.Observer() {
             @Override
             public void committed(long index) throws IOException {
                 bound.raise(index);
@@ -104,7 +104,8 @@ final class RaftReplica {
                 .setGroup(group)
                 .setOption(StartupOption.RECOVER)
                 .setStateMachine(machine)
-                .setProperties(RatisSettings.properties(directory, timeoutFactor))
+                .setProperties(RatisSettings.properties(
+                        directory, electionTimeoutMs, fresh && group.getPeers().size() == 1))
                 .setParameters(CarrierRpcType.parameters(rpc))
                 .build();
         try {
@@ -121,6 +122,10 @@ final class RaftReplica {
 
     void connect() {
         transport.open();
+    }
+
+    void heartbeat() {
+        transport.announceCommit();
     }
 
     ClusterMap map() {
@@ -158,7 +163,7 @@ final class RaftReplica {
         for (Voter voter : voters) {
             if (voter.id().equals(leaderId)) {
                 leader = voter;
-            } else if (leads && transport.sinceLastReplyMs(voter.id()) > UNRESPONSIVE_MS * timeoutFactor) {
+            } else if (leads && transport.sinceLastReplyMs(voter.id()) > 2 * electionTimeoutMs) {
                 unresponsive.put(voter.id(), transport.sinceLastReplyMs(voter.id()));
             }
         }
@@ -188,7 +193,9 @@ final class RaftReplica {
             case APPEND_ENTRIES -> append(AppendEntriesRequestProto.parseFrom(bytes));
             case INSTALL_SNAPSHOT -> {
                 synchronized (logUpdates) {
-                    yield server.installSnapshot(InstallSnapshotRequestProto.parseFrom(bytes));
+                    MessageLite installed = server.installSnapshot(InstallSnapshotRequestProto.parseFrom(bytes));
+                    RaftFiles.fsyncSnapshots(groupDirectory); // Ratis would acknowledge without
+                    yield installed;
                 }
             }
             case START_ELECTION -> server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(bytes));
@@ -200,6 +207,7 @@ final class RaftReplica {
     /** Appends one request at a time, as Ratis's own transports do; a carrier may deliver duplicates concurrently. */
     private AppendEntriesReplyProto append(AppendEntriesRequestProto request) throws IOException {
         synchronized (logUpdates) {
+            checkForRollback(request);
             int count = request.getEntriesCount();
             if (count > 0 && request.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
                 acknowledged.lower(Math.max(
@@ -211,6 +219,18 @@ final class RaftReplica {
                 acknowledged.raise(request.getEntries(count - 1).getIndex());
             }
             return reply;
+        }
+    }
+
+    /** The leader remembers how far this voter had committed. A shorter log has been rolled back, and counts as damaged at the restart. */
+    private void checkForRollback(AppendEntriesRequestProto request) throws IOException {
+        long last = Math.max(
+                division.getRaftLog().getNextIndex() - 1, division.getRaftLog().getSnapshotIndex());
+        for (var known : request.getCommitInfosList()) {
+            if (known.getServer().getId().equals(server.getId().toByteString()) && known.getCommitIndex() > last) {
+                acknowledged.raise(known.getCommitIndex());
+                throw machine.fail(new IOException("its files have been rolled back"));
+            }
         }
     }
 

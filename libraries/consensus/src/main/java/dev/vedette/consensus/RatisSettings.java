@@ -21,10 +21,6 @@ final class RatisSettings {
     /** The largest batch of log entries, and so the largest change. */
     static final SizeInBytes MAX_BATCH = SizeInBytes.valueOf("512KB");
 
-    /** The leader sends a heartbeat every half of this time. */
-    private static final long ELECTION_TIMEOUT_MIN_MS = 250;
-
-    static final long ELECTION_TIMEOUT_MAX_MS = 400;
     private static final int ENTRIES_PER_SNAPSHOT = 1024;
 
     /** The field keeps the logger, and so its level, from being garbage collected. */
@@ -42,20 +38,26 @@ final class RatisSettings {
         }
     }
 
-    static RaftProperties properties(Path directory, int timeoutFactor) {
+    /** @param alone true for the only founder of a new group, which has no heartbeat to wait for */
+    static RaftProperties properties(Path directory, long electionTimeoutMs, boolean alone) {
         RaftProperties p = new RaftProperties();
         RaftConfigKeys.Rpc.setType(p, new CarrierRpcType());
         RaftServerConfigKeys.setStorageDir(p, List.of(directory.toFile()));
 
-        Rpc.setTimeoutMin(p, ms(ELECTION_TIMEOUT_MIN_MS * timeoutFactor));
-        Rpc.setTimeoutMax(p, ms(ELECTION_TIMEOUT_MAX_MS * timeoutFactor));
+        Rpc.setTimeoutMin(p, ms(electionTimeoutMs));
+        Rpc.setTimeoutMax(p, ms(2 * electionTimeoutMs));
+        if (alone) {
+            Rpc.setFirstElectionTimeoutMin(p, ms(50));
+            Rpc.setFirstElectionTimeoutMax(p, ms(100));
+        }
         Rpc.setSleepTime(p, ms(50));
         LeaderElection.setPreVote(p, true);
         // By default a leader that lost its majority sits out for 10 s, even if only it has the newest entries.
-        LeaderElection.setLeaderStepDownWaitTime(p, ms(ELECTION_TIMEOUT_MAX_MS * timeoutFactor));
+        // A process pause of this length also deposes the leader, so it must exceed the election timeout.
+        LeaderElection.setLeaderStepDownWaitTime(p, ms(4 * electionTimeoutMs));
         // By default Ratis shuts down after a process pause of one minute.
         RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
-        RaftServerConfigKeys.setStagingTimeout(p, ms(5_000L * timeoutFactor));
+        RaftServerConfigKeys.setStagingTimeout(p, ms(10 * electionTimeoutMs));
         // Changes are idempotent, and each attempt has its own call id.
         RaftServerConfigKeys.RetryCache.setExpiryTime(p, ms(5_000));
 

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.consensus.VoterStatus.Role;
+import dev.vedette.controller.Voter;
+import dev.vedette.controller.VoterStatus.Role;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapChange;
@@ -198,7 +199,7 @@ class ConsensusMemberIT {
     }
 
     @Test
-    void electsALeaderWhenVotesTakeLongerThanTheElectionTimeout() {
+    void electsALeaderWhenVotesAreSlow() {
         group.delayVotes(450);
         group.found("a", "b", "c");
         group.commit("a", addSlot(0));

@@ -6,17 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.consensus.VoterStatus.Role;
+import dev.vedette.controller.Identity;
+import dev.vedette.controller.Voter;
+import dev.vedette.controller.VoterStatus;
+import dev.vedette.controller.VoterStatus.Role;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.topology.SlotSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A voter never votes with files that may have lost something. */
 class DamagedFilesIT {
@@ -86,6 +93,57 @@ class DamagedFilesIT {
             group.awaitSlots("c", SlotSet.of(0, 0));
             assertTrue(files(group.directory("c")).stream()
                     .anyMatch(file -> file.toString().matches(".*/damaged-.*/log_inprogress.*")));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void theRemainsOfInterruptedWritesAreRemoved(int round, @TempDir Path home) throws IOException {
+        try (TestGroup group = new TestGroup(home)) {
+            group.found("a");
+            Voter voter = group.self("a");
+            Random random = new Random(round);
+            group.commit("a", addSlot(0));
+            group.stop("a");
+            for (Path file : files(group.directory("a"))) {
+                if (file.toString().endsWith(".md5")) {
+                    Files.delete(file);
+                } else if (file.toString().contains("snapshot")) {
+                    Files.writeString(file, "{");
+                } else if (file.toString().contains("log_inprogress")) {
+                    byte[] tail = new byte[1 + 40 * round];
+                    random.nextBytes(tail);
+                    // The disk may have written a later sector, but not the first.
+                    Arrays.fill(tail, 0, round % 2 * 4, (byte) 0);
+                    Files.write(file, tail, StandardOpenOption.APPEND);
+                }
+            }
+            group.start("a");
+            assertEquals(voter, group.self("a"), group.status("a").error());
+            group.commit("a", addSlot(1));
+            group.awaitSlots("a", SlotSet.of(0, 1));
+        }
+    }
+
+    @Test
+    void theLeaderExposesARolledBackVoter(@TempDir Path home) throws IOException {
+        try (TestGroup group = new TestGroup(home)) {
+            group.found("a", "b", "c");
+            Voter voter = group.self("c");
+            group.stop("c");
+            TestGroup.copy(group.directory("c"), group.directory("backup"));
+            group.commit("a", addSlot(0));
+            group.start("c");
+            for (int slot = 1; slot <= 2; slot++) {
+                group.commit("a", addSlot(slot));
+                group.awaitSlots("c", SlotSet.of(0, slot));
+            }
+            group.stop("c");
+            Files.move(group.directory("c"), group.directory("newer"));
+            Files.move(group.directory("backup"), group.directory("c"));
+            group.start("c");
+            Eventually.match("c's new id", () -> group.self("c"), now -> !now.equals(voter));
+            assertEquals(Role.FAILED, group.status("c").role());
         }
     }
 

@@ -2,6 +2,8 @@ package dev.vedette.consensus;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.vedette.controller.Voter;
+import dev.vedette.controller.VoterStatus;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -63,17 +66,12 @@ final class TestGroup implements AutoCloseable {
 
     void start(String... names) {
         for (String name : names) {
-            ConsensusMember.Listener listener = new ConsensusMember.Listener() {
-                @Override
-                public void onMap(ClusterMap map) {
-                    maps.put(name, map);
-                }
 
-                @Override
-                public void onStatus(VoterStatus status) {}
-            };
             Carrier carrier = (to, request) -> deliver(name, to.address(), request);
-            members.put(name, await(() -> ConsensusMember.open(context, directory(name), name, carrier, listener)));
+            ConsensusMember member = new ConsensusMember(context, directory(name), 500, carrier);
+            member.setAddress(name);
+            await(() -> member.open(() -> Optional.ofNullable(member.map()).ifPresent(map -> maps.put(name, map))));
+            members.put(name, member);
         }
     }
 
@@ -187,7 +185,7 @@ final class TestGroup implements AutoCloseable {
     }
 
     Voter self(String name) {
-        return call(name, member -> Future.succeededFuture(member.self()));
+        return call(name, member -> Future.succeededFuture(member.identity().voter()));
     }
 
     VoterStatus status(String name) {

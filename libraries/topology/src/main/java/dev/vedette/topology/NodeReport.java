@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A data node's reply to a voter.
  *
- * @param sequence changes whenever a field does, except {@code offset}, {@code blockedMs} and, in cluster mode, {@code mapVersion}
+ * @param sequence changes whenever a field does, except {@code offset}, {@code keys}, {@code blockedMs} and, in cluster mode, {@code mapVersion}
  * @param wantedQuorum the node's {@code write-quorum} directive
  * @param serving true if the node serves clients as a plain master, without a map
  * @param clusterId the cluster of the node's newest map, or empty if it has none
@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param proposals the changes that it wants; it repeats each until a map shows the outcome
  * @param stale true for a cluster-mode replica that has not synchronized with its shard, or that lost its master link
  *     longer ago than {@code cluster-replica-validity-factor} allows
- * @param featureLevel the highest {@link FeatureLevel} that the node supports
+ * @param featureLevel the highest {@link FeatureLevel} that the node supports; a node with 0 sends none of the following fields
+ * @param diskFailing true while the node's persistence fails, so that it would refuse writes as a master
+ * @param autoRecover the node's {@code write-quorum-auto-recover}
+ * @param claimedCopies the ids that its data had before a crash; the data is complete unless its volume was rolled back
  */
 public record NodeReport(
         long sequence,
@@ -42,7 +45,11 @@ public record NodeReport(
         @Nullable Founding founding,
         List<MapChange> proposals,
         boolean stale,
-        int featureLevel) {
+        int featureLevel,
+        long keys,
+        boolean diskFailing,
+        boolean autoRecover,
+        @Nullable List<String> claimedCopies) {
 
     public NodeReport {
         proposals = List.copyOf(proposals);

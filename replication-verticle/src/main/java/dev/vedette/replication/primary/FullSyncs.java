@@ -103,7 +103,8 @@ final class FullSyncs {
             node.log().log(DEBUG, "Replica " + replica.name + " is waiting for the snapshot that is starting");
         } else if (current.target == SnapshotTarget.STREAM) {
             node.log().log(INFO, "Current BGSAVE has socket target. Waiting for next BGSAVE for SYNC");
-        } else if (replica.link.contents() == current.contents && canJoin(current)) {
+        } else if (replica.link.contents() == current.contents && canJoin(current) && !replica.link.counted()) {
+            // In quorum mode, the snapshot must have every write that was confirmed before the replica connected.
             join(current, replica);
             node.log().log(INFO, "Waiting for end of BGSAVE for SYNC");
         } else {

@@ -3,12 +3,13 @@ package dev.vedette.replication.replica;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.ReplicationConfig;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -184,14 +185,18 @@ final class Handshake {
     /** Returns the REPLCONF QUORUM command to send. */
     Buffer identify(CopyIdentity me) {
         expecting = Expecting.QUORUM;
-        return command(
+        List<String> words = new ArrayList<>(List.of(
                 "REPLCONF",
                 "quorum",
                 me.clusterId(),
                 Long.toString(me.epoch()),
                 me.nodeId(),
                 me.copyId(),
-                me.nextCopyId());
+                me.nextCopyId()));
+        if (!me.startId().isEmpty()) {
+            words.addAll(List.of("start", me.startId()));
+        }
+        return command(words.toArray(String[]::new));
     }
 
     /**

@@ -4,11 +4,11 @@ import static dev.vedette.replication.node.NodeServices.reason;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.LinkState;
+import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import io.vertx.core.Future;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.replication.TestConfig;
 import dev.vedette.replication.replica.Handshake.Step;
 import dev.vedette.wire.bus.ReplicationConfig;
@@ -68,7 +68,7 @@ class HandshakeTest {
         assertEquals(
                 resp("REPLCONF", "quorum", "cluster", "7", "node", "copy", "next"),
                 handshake
-                        .identify(new CopyIdentity("cluster", 7, "node", "copy", "next"))
+                        .identify(new CopyIdentity("cluster", 7, "node", "copy", "next", ""))
                         .toString());
         return handshake;
     }

@@ -90,6 +90,12 @@ public record SentinelConfig(
         return tlsPort() != 0 || isOn("tls-replication");
     }
 
+    /** Returns {@code voter-election-timeout}. */
+    @ApiStatus.Internal
+    public long electionTimeoutMs() {
+        return ((Number) value("voter-election-timeout")).longValue();
+    }
+
     /** Returns {@code proto-max-bulk-len}, the maximum size of one argument. */
     @ApiStatus.Internal
     public long maxBulkBytes() {

@@ -1,6 +1,7 @@
 package dev.vedette.sentinel.control;
 
 import dev.vedette.bus.cluster.ClusterBus;
+import dev.vedette.controller.Transport;
 import dev.vedette.wire.bus.VoterMessage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -92,7 +93,7 @@ public final class BusCarrier {
         if (reply != null && message.kind().equals(VoterMessage.REPLY)) {
             reply.tryComplete(message.body());
         } else if (reply != null) {
-            reply.tryFail(new PeerChannel.Refused(message.body().toString()));
+            reply.tryFail(new Transport.Refused(message.body().toString()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.control;
 
+import dev.vedette.controller.HostPort;
 import dev.vedette.sentinel.observe.Connection;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Sends commands to one RESP server. Each command in progress has its own connection, so a long poll or a slow reply
  * never delays another command.
  */
-public final class CommandPool {
+final class CommandPool {
 
     private static final int MAX_IN_PROGRESS = 32;
     private static final int MAX_IDLE = 3;
@@ -43,7 +44,7 @@ public final class CommandPool {
      *
      * @param handshake returns the commands that start a new connection, such as AUTH; their replies are ignored
      */
-    public CommandPool(Dialer dialer, HostPort server, Supplier<List<List<String>>> handshake) {
+    CommandPool(Dialer dialer, HostPort server, Supplier<List<List<String>>> handshake) {
         this.dialer = dialer;
         this.server = server;
         this.handshake = handshake;
@@ -53,7 +54,7 @@ public final class CommandPool {
      * Sends a command whose words have one byte per char. An error reply completes the future normally; a lost
      * connection or the timeout fails it.
      */
-    public Future<Reply> call(List<String> command, long timeoutMs) {
+    Future<Reply> call(List<String> command, long timeoutMs) {
         if (closed || busy.size() >= MAX_IN_PROGRESS) {
             return Future.failedFuture(closed ? "the link is closed" : "too many commands await a reply");
         }
@@ -116,7 +117,7 @@ public final class CommandPool {
     }
 
     /** Closes all connections and fails the commands in progress. */
-    public void close() {
+    void close() {
         closed = true;
         List.copyOf(idle).forEach(slot -> discard(slot, ""));
         List.copyOf(busy).forEach(slot -> discard(slot, "the link is closed"));

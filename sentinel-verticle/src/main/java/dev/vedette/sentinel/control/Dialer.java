@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.control;
 
+import dev.vedette.controller.HostPort;
 import dev.vedette.net.HostNames;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
@@ -21,16 +22,7 @@ public final class Dialer {
     private final NetClient client;
     private final Supplier<@Nullable Encryption> encryption;
 
-    /**
-     * Creates the TCP client without opening a connection.
-     *
-     * @param encryption the TLS setup for all connections, or null for plain TCP
-     */
-    public Dialer(Vertx vertx, Optional<String> bindSourceAddress, @Nullable Encryption encryption) {
-        this(vertx, bindSourceAddress, () -> encryption);
-    }
-
-    /** Creates a dialer whose TLS setup can change, and is looked up for each connection. */
+    /** Opens no connection yet. The TLS setup, or null for plain TCP, is looked up for each connection. */
     public Dialer(Vertx vertx, Optional<String> bindSourceAddress, Supplier<@Nullable Encryption> encryption) {
         NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
         bindSourceAddress.ifPresent(options::setLocalAddress);

@@ -1,5 +1,7 @@
 package dev.vedette.sentinel.control;
 
+import dev.vedette.controller.HostPort;
+import dev.vedette.controller.Transport;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.AsyncResult;
@@ -42,15 +44,6 @@ public final class PeerChannel {
         Future<Buffer> receive(String topic, Buffer body);
     }
 
-    /** The peer received the request and replied with an error. */
-    public static final class Refused extends Exception {
-        private static final long serialVersionUID = 1;
-
-        Refused(String reason) {
-            super(reason, null, false, false);
-        }
-    }
-
     /** The direct link to a peer, and the recent behaviour of the bus towards it. */
     private static final class Route {
         final CommandPool direct;
@@ -69,6 +62,7 @@ public final class PeerChannel {
     private final LongSupplier clockMs;
     private final Map<HostPort, Route> routes = new HashMap<>();
     private @Nullable BusCarrier bus;
+    private boolean closed;
 
     /**
      * Creates a channel that uses only direct links until {@link #use} is called.
@@ -81,8 +75,11 @@ public final class PeerChannel {
         this.clockMs = clockMs;
     }
 
-    /** Adds the event bus as a carrier. */
+    /** Adds the event bus as a carrier, and closes the one used so far. */
     public void use(BusCarrier carrier) {
+        if (bus != null) {
+            bus.close();
+        }
         bus = carrier;
     }
 
@@ -92,6 +89,9 @@ public final class PeerChannel {
      * @param busName the peer's name on the bus, or null if it is unknown
      */
     public Future<Buffer> request(HostPort peer, @Nullable String busName, String topic, Buffer body) {
+        if (closed) {
+            return Future.failedFuture("the channel is closed");
+        }
         Route route = routeTo(peer);
         BusCarrier carrier = bus;
         if (carrier == null || busName == null || !carrier.isUsable()) {
@@ -137,7 +137,7 @@ public final class PeerChannel {
     }
 
     private static boolean isReply(AsyncResult<Buffer> result) {
-        return result.succeeded() || result.cause() instanceof Refused;
+        return result.succeeded() || result.cause() instanceof Transport.Refused;
     }
 
     private static void settle(Promise<Buffer> first, AsyncResult<Buffer> result) {
@@ -158,7 +158,7 @@ public final class PeerChannel {
                     // A failed login concerns only this carrier, so it must not end the wait for the bus.
                     String error = String.valueOf(reply.text());
                     return error.startsWith("ERR ")
-                            ? Future.failedFuture(new Refused(error.substring("ERR ".length())))
+                            ? Future.failedFuture(new Transport.Refused(error.substring("ERR ".length())))
                             : Future.failedFuture(error);
                 });
     }
@@ -180,6 +180,7 @@ public final class PeerChannel {
 
     /** Closes both carriers. */
     public void close() {
+        closed = true;
         List.copyOf(routes.values()).forEach(route -> route.direct.close());
         if (bus != null) {
             bus.close();

@@ -1,9 +1,6 @@
 /**
- * The network side of a voter: links that poll data nodes and deliver maps, the relay of their proposals, and the two
- * carriers between voters. Nothing here depends on Sentinel's monitoring.
- *
- * <p>Input: committed maps and messages for peers. Output: node reports and messages from peers. One event loop owns
- * each object.
+ * The controller's I/O in a real process: the event loop's clock, RESP links to data nodes, and the two carriers between voters. Nothing here depends
+ * on Sentinel's monitoring. One event loop owns each object.
  */
 @ApiStatus.Internal
 @NullMarked

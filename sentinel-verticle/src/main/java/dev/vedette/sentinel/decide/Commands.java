@@ -119,7 +119,7 @@ final class Commands {
             t.reply(
                     event.requestId(),
                     new Outcome.Failed("NOGOODPRIMARY A coordinated failover needs a reachable master"));
-        } else if (Selection.best(t, master.with(master.failover().ordered())) == null) {
+        } else if (FailoverSteps.candidate(t, master.with(master.failover().ordered())) == null) {
             t.reply(event.requestId(), new Outcome.Failed("NOGOODSLAVE No suitable replica to promote"));
         } else {
             t.log("Executing user requested FAILOVER of '" + master.name() + "'");

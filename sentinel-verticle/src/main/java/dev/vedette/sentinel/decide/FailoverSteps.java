@@ -78,15 +78,14 @@ final class FailoverSteps {
             return masterIsBack(t, master);
         }
         Failover failover = master.failover();
-        long waitMs = master.quorum() == null ? t.rules.pingPeriodMs() : QuorumFailover.RETRY_MS;
-        boolean mayWait = t.at.since(failover.stateSinceMs()) <= waitMs;
+        boolean mayWait = master.quorum() == null && t.at.since(failover.stateSinceMs()) <= t.rules.pingPeriodMs();
         String reasons = FailoverViability.reasonsAgainstAll(t, master);
         if (mayWait && !Selection.complete(t, master, failover.stateSinceMs()) && reasons == null) {
             return master;
         }
         Replica chosen = Selection.handedOverTo(t, master);
         if (chosen == null) {
-            chosen = Selection.best(t, master);
+            chosen = candidate(t, master);
         }
         if (chosen == null || mandateOver(t, master)) {
             Master reported = master;
@@ -101,6 +100,12 @@ final class FailoverSteps {
         chosen = chosen.with(Reconf.PROMOTED, t.now());
         t.note("+failover-state-send-slaveof-noone", master, chosen);
         return master.with(chosen).with(failover.promoting(chosen.address()).to(State.SEND_SLAVEOF_NOONE, t.now()));
+    }
+
+    /** Returns the replica to promote, or null if none qualifies. */
+    static @Nullable Replica candidate(StepContext t, Master master) {
+        QuorumView view = master.quorum();
+        return view == null ? Selection.best(t, master) : QuorumFailover.best(t, master, view);
     }
 
     private static Master sendSlaveOfNoOne(StepContext t, Master master) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QuorumFailover {
 
-    /** The longest wait for fresh offsets, and the delay before a proposal or an aborted failover is repeated. */
+    /** The delay before a proposal or an aborted failover is repeated. */
     static final long RETRY_MS = 200;
 
     /** The longest wait for replicas to follow the new master, which is not monitored as a master until then. */
@@ -172,7 +172,20 @@ final class QuorumFailover {
         if (reasons != null) {
             return reasons.equals(failover.blockedReasons()) ? master : FailoverViability.report(t, master, reasons);
         }
-        return Selection.anyEligible(t, master) ? start(t, master, view, false) : master;
+        return best(t, master, view) != null ? start(t, master, view, false) : master;
+    }
+
+    /** Returns the first of the controller's candidates that also replies to this sentinel's PING, or null. */
+    static @Nullable Replica best(StepContext t, Master master, QuorumView view) {
+        for (Address address : view.promotable()) {
+            Replica replica = master.replicas().get(address);
+            if (replica != null
+                    && replica.node().link().connected()
+                    && FailoverViability.reasonAgainst(t, master, replica) == null) {
+                return replica;
+            }
+        }
+        return null;
     }
 
     /**

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param master the master in the map; null until this sentinel has a map
  * @param epoch the shard's epoch in the map
  * @param listed the nodes in the map, which take their role from it
- * @param promotable the replicas whose current copy is in the in-sync set
+ * @param promotable the replicas that the controller would promote, best first
  * @param fault why the master counts as down even if it replies to PING, or null
  */
 public record QuorumView(

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record Environment(
         Context context,
         Path directory,
+        long electionTimeoutMs,
         Optional<String> bindSourceAddress,
         @Nullable Encryption encryption,
         Credentials credentials,

@@ -1,27 +1,43 @@
 package dev.vedette.sentinel.quorum;
 
+import dev.vedette.controller.HostPort;
+import dev.vedette.controller.group.GroupMode;
+import dev.vedette.controller.group.KnownMaps;
+import dev.vedette.controller.group.PeerStatus;
+import dev.vedette.controller.voter.Controller;
+import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.sentinel.decide.Address;
+import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.QuorumView;
+import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.Node;
+import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the map and the nodes' reports into the state machine's {@link QuorumView}. */
+/** Translates the map and the nodes' reports into the state machine's addresses and {@link QuorumView}. */
 final class GroupViews {
+    private static final long LOOKUP_PERIOD_MS = 5000;
 
     private final Environment environment;
-    private final String name;
-    private final GroupNodes nodes;
-    private final GroupVoter voter;
+    private final GroupMode mode;
+    private final Controller controller;
+    private final Map<HostPort, Address> resolved = new HashMap<>();
+    private final Map<HostPort, Long> lookupDueMs = new HashMap<>();
+    private Master lastMaster;
 
     /** The cluster id last seen in a node's INFO, or empty. */
     private String hinted = "";
@@ -30,136 +46,155 @@ final class GroupViews {
     private boolean masterAwaitsGroup;
 
     private @Nullable ClusterMap viewed;
-    private long shardVersion;
-    private long shardSinceMs;
 
-    GroupViews(Environment environment, String name, GroupNodes nodes, GroupVoter voter) {
+    GroupViews(Environment environment, Master master, GroupMode mode) {
         this.environment = environment;
-        this.name = name;
-        this.nodes = nodes;
-        this.voter = voter;
+        this.mode = mode;
+        lastMaster = master;
+        controller = mode.controller;
+    }
+
+    /** Returns the master's state, or its last one after SENTINEL REMOVE. */
+    Master master() {
+        lastMaster =
+                Objects.requireNonNullElse(environment.state().get().masters().get(lastMaster.name()), lastMaster);
+        return lastMaster;
+    }
+
+    /** Returns the controller's name for a node. */
+    static String text(Address node) {
+        return node.host() + ":" + node.port();
+    }
+
+    static boolean matches(Address known, HostPort other) {
+        return known.port() == other.port()
+                && (known.host().equalsIgnoreCase(other.host()) || known.ip().equalsIgnoreCase(other.host()));
+    }
+
+    List<Address> monitored() {
+        List<Address> all = new ArrayList<>(List.of(master().node().address()));
+        master().replicas().forEach(replica -> all.add(replica.address()));
+        return all;
+    }
+
+    @Nullable
+    Address monitored(HostPort node) {
+        return monitored().stream()
+                .filter(known -> matches(known, node))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the address at which the controller polls a node, however the given one is spelled. */
+    String polled(Address node) {
+        DataNode known = master().nodeAt(node);
+        return text(known == null ? node : known.address());
+    }
+
+    /** Returns the address of a node in the map, or null while its host name is being resolved. */
+    @Nullable
+    Address locate(Endpoint endpoint) {
+        HostPort target = HostPort.of(endpoint, environment.encryption() != null);
+        Address known = monitored(target);
+        if (known != null || HostResolver.isIp(target.host())) {
+            return known != null ? known : Address.of(target.host(), target.port());
+        }
+        if (environment.nowMs() >= lookupDueMs.getOrDefault(target, 0L)) {
+            lookupDueMs.put(target, environment.nowMs() + LOOKUP_PERIOD_MS);
+            environment.hosts().locateOrKeep(target.host(), target.port()).onSuccess(at -> resolved.put(target, at));
+        }
+        return resolved.get(target);
     }
 
     /** Suspends classic failover at once if a node's INFO names a group, before any report has arrived. */
-    void hint(KnownMaps maps, String clusterId) {
-        if (maps.isCurrent(clusterId)) {
+    void hint(String clusterId) {
+        mode.activate();
+        if (mode.maps().isCurrent(clusterId)) {
             hinted = clusterId;
-            Master master = master();
-            if (master != null && master.quorum() == null) {
-                submit(QuorumView.NO_MAP);
-            }
+            submit(Objects.requireNonNullElse(master().quorum(), QuorumView.NO_MAP));
         }
     }
 
-    /**
-     * Passes the current view to the state machine if it has changed. The last map of a group names the master with which
-     * classic mode continues.
-     *
-     * @param active false once no node has shown quorum mode for a while
-     */
-    void publish(KnownMaps maps, boolean active) {
-        Master master = master();
-        ClusterMap live = maps.live();
-        ClusterMap last = viewed == null ? null : maps.retired(viewed.clusterId());
+    /** Passes the view to the state machine. The last map of a group names the master with which classic mode continues. */
+    void publish() {
+        ClusterMap live = mode.map();
+        ClusterMap last = viewed == null ? null : mode.maps().retired(viewed.clusterId());
         viewed = live;
-        if (master != null && last != null && last.released()) {
-            submit(of(last, master, false, false, null));
-            master = master();
+        if (last != null && last.released()) {
+            submit(of(last));
         }
-        if (!active || live != null) {
+        if (!mode.isActive() || live != null) {
             hinted = "";
             masterAwaitsGroup = false;
         }
-        if (master != null && live != null) {
-            submit(of(live, master, voter.isLeading(), voter.hasMajority(), voter.leaderId(live)));
-        } else if (master != null) {
-            submit(active && expectsGroup(maps, master) ? QuorumView.NO_MAP : null);
-        }
+        submit(live != null ? of(live) : mode.isActive() && expectsGroup(mode.maps()) ? QuorumView.NO_MAP : null);
     }
 
     /** Returns true if a group exists or is being founded, so that a classic failover could conflict with it. */
-    private boolean expectsGroup(KnownMaps maps, Master master) {
-        NodeReport own = nodes.report(master.node().address());
+    private boolean expectsGroup(KnownMaps maps) {
+        DataNode master = master().node();
+        NodeReport own = report(master.address());
         if (own != null) {
-            masterAwaitsGroup = own.wantedQuorum().enabled()
-                    && !own.serving()
-                    && master.node().role() == Info.Role.MASTER;
+            masterAwaitsGroup = own.wantedQuorum().enabled() && !own.serving() && master.role() == Info.Role.MASTER;
         }
         return maps.accepted() != null
                 || masterAwaitsGroup
                 || maps.isCurrent(hinted)
-                || nodes.reports().stream().anyMatch(report -> maps.isCurrent(report.clusterId()));
+                || controller.nodes.reports().stream().anyMatch(report -> maps.isCurrent(report.clusterId()));
     }
 
     private void submit(@Nullable QuorumView view) {
-        Master master = master();
-        if (master != null && !Objects.equals(master.quorum(), view)) {
-            environment.events().accept(at -> new Event.QuorumChanged(at, name, view));
+        if (!Objects.equals(master().quorum(), view)) {
+            environment.events().accept(at -> new Event.QuorumChanged(at, lastMaster.name(), view));
         }
     }
 
-    private @Nullable Master master() {
-        return environment.state().get().masters().get(name);
+    private @Nullable NodeReport report(@Nullable Address node) {
+        return node == null ? null : controller.nodes.report(polled(node));
     }
 
-    /**
-     * Returns the view of a map.
-     *
-     * @param leaderId the run ID of the Raft leader, or null
-     */
-    private QuorumView of(ClusterMap map, Master master, boolean leading, boolean majority, @Nullable String leaderId) {
-        Shard shard = map.onlyShard();
-        if (shard.version() != shardVersion) {
-            shardVersion = shard.version();
-            shardSinceMs = environment.nowMs();
-        }
-        PromotionRules rules = new PromotionRules(map, nodes.reports());
+    private QuorumView of(ClusterMap map) {
+        PromotionRules rules = mode.rules(map);
         Set<Address> listed = new LinkedHashSet<>();
-        for (Node node : map.nodes().values()) {
-            Address address = nodes.locate(node.endpoint(), master);
-            if (address != null) {
-                listed.add(address);
-            }
-        }
-        Set<Address> promotable = new LinkedHashSet<>();
-        for (Address address : GroupNodes.monitored(master)) {
-            NodeReport report = nodes.report(address);
+        map.nodes()
+                .values()
+                .forEach(node -> Optional.ofNullable(locate(node.endpoint())).ifPresent(listed::add));
+        Map<String, Address> byStart = new HashMap<>();
+        for (Address address : monitored()) {
+            NodeReport report = report(address);
             if (report != null && map.nodes().containsKey(report.nodeId())) {
                 listed.add(address);
-                if (rules.isPromotable(report)) {
-                    promotable.add(address);
-                }
+                byStart.put(report.startId(), address);
             }
         }
-        Address leader = masterAddress(map, master);
-        NodeReport report = leader == null ? null : nodes.report(leader);
+        List<Address> promotable = rules.candidates().stream()
+                .flatMap(candidate -> Stream.ofNullable(byStart.get(candidate.startId())))
+                .toList();
+        Address leader = masterAddress(map);
+        NodeReport report = report(leader);
         // A node with a newer map than this sentinel's may be right not to match it.
-        boolean comparable =
-                report != null && !(report.clusterId().equals(map.clusterId()) && report.mapVersion() > map.version());
-        String fault = report == null || !comparable
-                ? null
-                : rules.fault(
-                        report,
-                        environment.nowMs() - shardSinceMs,
-                        master.settings().downAfterMs());
+        String fault =
+                report == null || (report.clusterId().equals(map.clusterId()) && report.mapVersion() > map.version())
+                        ? null
+                        : rules.fault(
+                                report,
+                                controller.ageMs(rules.shard()),
+                                master().settings().downAfterMs());
+        PeerStatus peer = map.released() ? null : mode.leadingPeer(map);
+        boolean leading = controller.isLeading();
+        String leaderId = leading ? environment.state().get().myId() : peer == null ? null : peer.runId();
+        long epoch = rules.shard().epoch();
         return new QuorumView(
-                leading,
-                majority,
-                leaderId,
-                leader,
-                shard.epoch(),
-                List.copyOf(listed),
-                List.copyOf(promotable),
-                fault);
+                leading, controller.hasMajority(), leaderId, leader, epoch, List.copyOf(listed), promotable, fault);
     }
 
     /** Keeps the configured address while it reaches the map's master, even if that node announces another one. */
-    private @Nullable Address masterAddress(ClusterMap map, Master master) {
+    private @Nullable Address masterAddress(ClusterMap map) {
         Shard shard = map.onlyShard();
-        NodeReport report = nodes.report(master.currentAddress());
-        boolean unchanged = report == null ? master.configEpoch() == shard.epoch() : shard.ledBy(report.nodeId());
+        NodeReport report = report(master().currentAddress());
+        boolean unchanged = report == null ? master().configEpoch() == shard.epoch() : shard.ledBy(report.nodeId());
         return unchanged
-                ? master.currentAddress()
-                : nodes.locate(map.masterOf(shard).endpoint(), master);
+                ? master().currentAddress()
+                : locate(map.masterOf(shard).endpoint());
     }
 }

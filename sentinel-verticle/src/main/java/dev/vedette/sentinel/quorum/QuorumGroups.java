@@ -1,7 +1,8 @@
 package dev.vedette.sentinel.quorum;
 
 import dev.vedette.bus.cluster.ClusterBus;
-import dev.vedette.consensus.ConsensusMember;
+import dev.vedette.controller.group.GroupCommands;
+import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.sentinel.control.BusCarrier;
 import dev.vedette.sentinel.control.Dialer;
 import dev.vedette.sentinel.control.PeerChannel;
@@ -10,11 +11,8 @@ import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Info;
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
-import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.Founding;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -24,7 +22,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ public final class QuorumGroups {
     private static final int MAX_DIRECTORY_NAME = 200;
 
     /** The resources that all groups share. */
-    private record Shared(Dialer dialer, PeerChannel channel, WorkerExecutor disk) {}
+    private record Shared(Dialer dialer, PeerChannel channel) {}
 
     private record Bus(ClusterBus bus, Context context) {}
 
@@ -55,21 +55,12 @@ public final class QuorumGroups {
         this.environment = environment;
     }
 
-    /** Reads the stored maps of the configured masters. Call {@link #start} when the state machine accepts events. */
-    public Future<Void> load() {
-        List<Future<Void>> loading = new ArrayList<>();
-        for (Master master : environment.state().get().masters()) {
-            if (Files.exists(directoryOf(master.name()).resolve(GroupFile.NAME))) {
-                loading.add(create(master.name()).load());
-            }
-        }
-        return Future.all(loading).mapEmpty();
-    }
-
-    /** Resumes the loaded groups, before the state machine can take any classic decision. */
+    /** Resumes the stored groups. Call when the state machine accepts events, before it can take any classic decision. */
     public void start() {
-        for (QuorumGroup group : List.copyOf(groups.values())) {
-            group.update();
+        for (Master master : environment.state().get().masters()) {
+            if (Files.exists(directoryOf(master.name()).resolve(QuorumGroup.FILE))) {
+                groupOf(master).views.publish();
+            }
         }
     }
 
@@ -104,19 +95,16 @@ public final class QuorumGroups {
     /** Looks for quorum mode in a node's INFO. Call before the state machine sees that reply. */
     public void infoReceived(LinkId.ToNode node, String info) {
         String clusterId = field(info, "quorum_cluster_id");
-        if (closed
-                || (clusterId.isEmpty() && field(info, "write_quorum").isEmpty())
-                || field(info, "cluster_enabled").equals("1")
-                || !environment.state().get().masters().has(node.master())) {
+        boolean wanted = !clusterId.isEmpty() || !field(info, "write_quorum").isEmpty();
+        if (!wanted || field(info, "cluster_enabled").equals("1")) {
             return;
         }
-        QuorumGroup group = groups.get(node.master());
-        if (group == null) {
-            QuorumGroup created = create(node.master());
-            removals.transform(done -> created.load()).onSuccess(loaded -> created.schedule());
-            group = created;
-        }
-        group.hint(clusterId);
+        (groups.containsKey(node.master()) ? Future.succeededFuture() : removals).onComplete(_ -> {
+            Master master = environment.state().get().masters().get(node.master());
+            if (!closed && master != null) {
+                groupOf(master).views.hint(clusterId);
+            }
+        });
     }
 
     private static String field(String info, String name) {
@@ -132,10 +120,11 @@ public final class QuorumGroups {
         }
         Map.copyOf(groups).forEach((name, group) -> {
             if (environment.state().get().masters().has(name)) {
-                group.schedule();
+                group.mode.controller.schedule();
             } else {
                 groups.remove(name);
-                removals = Future.join(removals, group.remove()).otherwiseEmpty();
+                removals = Future.join(removals, group.close(), group.mode.forgetGroup())
+                        .otherwiseEmpty();
             }
         });
     }
@@ -143,46 +132,48 @@ public final class QuorumGroups {
     public void promote(Effect.Promote order) {
         QuorumGroup group = groups.get(order.master());
         if (group != null) {
-            group.promote(order);
+            group.mode.promote(
+                    group.views.polled(order.replica()),
+                    order.epoch(),
+                    group.views.master().node().health().down());
         }
     }
 
     /** Handles another sentinel's request from either carrier. */
     public Future<Buffer> receive(String topic, Buffer body) {
-        String kind = topic.substring(0, topic.indexOf(':') + 1);
-        String name = topic.substring(kind.length());
+        String name = topic.substring(topic.indexOf(':') + 1);
         Master master = environment.state().get().masters().get(name);
-        if (master == null || !(kind.equals(GroupPeers.STATUS) || kind.equals(GroupPeers.RAFT))) {
+        if (master == null) {
             return Future.failedFuture("No such master or topic");
         }
         QuorumGroup group = groups.get(name);
-        if (group == null || !group.isActive()) {
+        if (group == null || !group.mode.isActive()) {
             // The peer may have seen the mode first.
             environment.links().info(master.linkTo(master.node().address()), Info.Role.MASTER);
             return Future.failedFuture("This master is not in quorum mode");
         }
-        try {
-            return kind.equals(GroupPeers.STATUS) ? group.receiveStatus(body) : group.receiveRaft(body);
-        } catch (IllegalArgumentException malformed) {
-            return Future.failedFuture(malformed);
-        }
+        return group.receive(topic, body);
     }
 
     // ------------------------------------------------------------------ operator commands
 
     public QuorumStatus status(Master master) {
         QuorumGroup group = groups.get(master.name());
-        return group == null ? QuorumStatus.OFF : GroupStatus.of(group, master);
+        return group == null ? QuorumStatus.OFF : group.status();
     }
 
     /** Runs SENTINEL QUORUM FORGET. Like the other commands, returns the status reply or fails with the error text. */
     public Future<String> forget(Master master, Address address) {
-        return command(master, commands -> commands.forget(address));
+        return command(
+                master,
+                group -> group.mode.commands.forget(
+                        voter -> GroupViews.matches(address, voter),
+                        server -> address.equals(group.views.locate(server))));
     }
 
     /** Runs SENTINEL QUORUM RECOVER-VOTERS. */
     public Future<String> recoverVoters(Master master, boolean force) {
-        return command(master, commands -> commands.recoverVoters(force));
+        return command(master, group -> group.mode.commands.recoverVoters(force));
     }
 
     /**
@@ -191,50 +182,34 @@ public final class QuorumGroups {
      * @param chosen the server to promote, or null for the one with the most data
      */
     public Future<String> recoverShard(Master master, @Nullable Address chosen, boolean force) {
-        return command(master, commands -> commands.recoverShard(chosen, force));
+        return command(
+                master,
+                group -> group.mode.commands.recoverShard(chosen == null ? null : group.views.polled(chosen), force));
     }
 
-    private Future<String> command(Master master, Function<GroupCommands, Future<String>> run) {
+    public Future<String> raiseFeatureLevel(Master master) {
+        return command(master, group -> group.mode.commands.raiseFeatureLevel());
+    }
+
+    private Future<String> command(Master master, Function<QuorumGroup, Future<String>> run) {
         QuorumGroup group = groups.get(master.name());
-        if (group != null) {
-            ConsensusMember member = group.voter().member();
-            Founding accepted = group.maps().accepted();
-            ClusterMap live = group.maps().live();
-            ClusterMap map = live != null || accepted == null ? live : accepted.map();
-            if (member != null && map != null) {
-                return run.apply(new GroupCommands(group, master, member, map));
-            }
-        }
-        return Future.failedFuture("This sentinel knows no quorum group for that master. See SENTINEL QUORUM STATUS");
+        return group == null ? Future.failedFuture(GroupCommands.NO_GROUP) : run.apply(group);
     }
 
     // ------------------------------------------------------------------ lifecycle
 
-    private QuorumGroup create(String name) {
-        Shared resources = shared;
-        if (resources == null) {
-            Dialer dialer = new Dialer(
-                    environment.context().owner(), environment.bindSourceAddress(), environment.encryption());
-            resources = new Shared(
-                    dialer,
-                    new PeerChannel(
-                            dialer,
-                            () -> environment.credentials().handshake(ANY_PEER, "voter"),
-                            environment.clockMs()),
-                    environment
-                            .context()
-                            .owner()
-                            .createSharedWorkerExecutor(
-                                    "vedette-sentinel-"
-                                            + environment.directory().getFileName(),
-                                    1));
-            shared = resources;
+    private QuorumGroup groupOf(Master master) {
+        if (shared == null) {
+            Dialer dialer =
+                    new Dialer(environment.context().owner(), environment.bindSourceAddress(), environment::encryption);
+            Supplier<List<List<String>>> login = () -> environment.credentials().handshake(ANY_PEER, "voter");
+            shared = new Shared(dialer, new PeerChannel(dialer, login, environment.clockMs()));
             connectBus();
         }
-        QuorumGroup group = new QuorumGroup(
-                environment, name, directoryOf(name), resources.disk(), resources.dialer(), resources.channel());
-        groups.put(name, group);
-        return group;
+        Shared links = Objects.requireNonNull(shared);
+        return groups.computeIfAbsent(
+                master.name(),
+                name -> new QuorumGroup(environment, master, directoryOf(name), links.dialer, links.channel));
     }
 
     /** Escapes every byte of the master's name that is unsafe in a file name, and shortens a long name. */
@@ -268,7 +243,6 @@ public final class QuorumGroups {
             if (resources != null) {
                 resources.channel().close();
                 resources.dialer().close();
-                resources.disk().close();
             }
             return null;
         });

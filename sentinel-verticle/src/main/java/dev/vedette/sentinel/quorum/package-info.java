@@ -1,9 +1,6 @@
 /**
- * Quorum mode in the sentinel: one Raft group per monitored master.
- *
- * <p>Input: the nodes' INFO and reports, committed maps, the peers' statuses and operator commands. Output: proposals,
- * maps for the nodes, and a {@link dev.vedette.sentinel.decide.QuorumView} for the state machine. The verticle's event loop
- * owns this package. The classes named {@code *Rules} and {@code KnownMaps} are pure.
+ * Hosts the controller in a sentinel, once for each master in quorum mode. Inputs: the nodes' INFO, the state machine's view and its promotions, and
+ * other sentinels' requests. Output: a {@code QuorumView} for the state machine. The verticle's event loop owns this package.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -3,6 +3,7 @@ package dev.vedette.sentinel.serve;
 import static dev.vedette.sentinel.decide.Moment.NEVER;
 
 import dev.vedette.commands.ReplyValues;
+import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.DataNode;
 import dev.vedette.sentinel.decide.Info;
@@ -12,7 +13,6 @@ import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.sentinel.decide.Peer;
 import dev.vedette.sentinel.decide.Replica;
-import dev.vedette.sentinel.quorum.QuorumStatus;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.vedette.sentinel.serve;
 
 import dev.vedette.commands.ReplyValues;
+import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Master;
-import dev.vedette.sentinel.quorum.QuorumStatus;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -46,6 +46,8 @@ final class QuorumCommands {
                 force
                         ? Future.failedFuture(SYNTAX)
                         : address(rest).compose(node -> access.quorum().forget(master, node));
+            case "raise-feature-level" ->
+                call.size() == 4 ? access.quorum().raiseFeatureLevel(master) : Future.failedFuture(SYNTAX);
             case "recover-voters" ->
                 rest.isEmpty() ? access.quorum().recoverVoters(master, force) : Future.failedFuture(SYNTAX);
             case "recover-shard" ->
@@ -87,6 +89,7 @@ final class QuorumCommands {
                 .put("in-sync", String.join(" ", status.inSync()))
                 .put("min-in-sync", status.minInSync())
                 .put("advice", status.advice())
+                .put("feature-level", status.featureLevel())
                 .build();
     }
 

@@ -356,6 +356,8 @@ final class SentinelFamily {
                         "    Replace voters whose majority is lost, starting from the newest map on the servers.",
                         "QUORUM RECOVER-SHARD <master-name> [<host> <port>] [FORCE]",
                         "    Promote a server when no in-sync copy is left. Confirmed writes may be lost.",
+                        "QUORUM RAISE-FEATURE-LEVEL <master-name>",
+                        "    Finish an upgrade by enabling the newest rules. Older versions can then no longer join.",
                         "REMOVE <master-name>",
                         "    Stop monitoring a master.",
                         "REPLICAS <master-name>",

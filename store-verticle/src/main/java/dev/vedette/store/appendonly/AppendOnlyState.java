@@ -25,8 +25,8 @@ public final class AppendOnlyState implements ReplyGate.Reader {
     /** True during DEBUG LOADAOF. Replication from a master must not start meanwhile. */
     public boolean reloading;
 
-    /** True if the data was loaded from files that a server wrote, though the end of the last may be unverified. */
-    public boolean loadedOwnFiles;
+    /** The likely offset of data that was loaded from files that a server wrote, even if their end is unverified; otherwise -1. */
+    public long loadedOffset = -1;
 
     public boolean rewriteInProgress;
     public boolean rewriteScheduled;

@@ -102,6 +102,11 @@ public final class StoredPosition {
                 content.length() - verified.verbatimFrom());
     }
 
+    /** Returns the offset at the end of the files, assuming that they continue the last checkpoint. Never use it for a resync. */
+    public long estimatedOffset() {
+        return anchor.startOffset() + content.length();
+    }
+
     /** Returns null unless these are the original files of a server that had replicas and did not shut down cleanly. */
     public @Nullable TailRequest tailRequest() {
         History history = position.history();

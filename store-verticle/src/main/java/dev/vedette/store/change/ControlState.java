@@ -17,6 +17,9 @@ public final class ControlState {
     /** The error for commands that depend on data, or null while the server may serve keys. */
     public @Nullable String refusal;
 
+    /** Whether this cluster-mode node refuses commands because it has no role yet. */
+    public boolean awaitsClusterRole;
+
     /** Supplies the quorum fields of INFO replication. */
     public Supplier<Map<String, String>> info = Map::of;
 

@@ -1,10 +1,10 @@
 package dev.vedette.store.cluster;
 
 import dev.vedette.commands.CommandTable;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.topology.ClusterMap;

@@ -1,9 +1,9 @@
 package dev.vedette.store.cluster;
 
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.session.Session;
 import dev.vedette.topology.ClusterMap;
@@ -17,6 +17,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The node's current {@link SlotLayout}, whether the cluster is up, and how nodes are presented to clients. */
@@ -142,11 +143,17 @@ public final class ClusterState {
                 : null;
     }
 
+    /** Returns why writes fail, or null. A shard that cannot commit refuses its own commands, and does not stop the others. */
+    private @Nullable String failure() {
+        String obstacle = agent.info().clusterObstacle(config.getBool("cluster-require-full-coverage"));
+        return obstacle != null ? obstacle : downReason;
+    }
+
     /** Returns the fields that CLUSTER INFO and INFO share, in Redis's order. */
     public Map<String, Object> summary() {
         ClusterMap map = layout.map();
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("cluster_state", isUp() ? "ok" : "fail");
+        fields.put("cluster_state", failure() == null ? "ok" : "fail");
         fields.put("cluster_slots_assigned", layout.assignedSlots());
         fields.put("cluster_slots_ok", layout.assignedSlots() - layout.failedSlots());
         fields.put("cluster_slots_pfail", 0);
@@ -179,10 +186,12 @@ public final class ClusterState {
                         ? layout.slotsOf(Objects.requireNonNull(layout.shard())).size()
                         : 0);
         fields.put("cluster_migrations", map.migrations().size());
+
         fields.put("cluster_joined", hasJoined() ? 1 : 0);
-        if (downReason != null) {
-            fields.put("cluster_state_reason", downReason);
-        }
+
+        fields.put("cluster_feature_level", map.featureLevel());
+        Optional.ofNullable(failure()).ifPresent(reason -> fields.put("cluster_state_reason", reason));
+
         return fields;
     }
 

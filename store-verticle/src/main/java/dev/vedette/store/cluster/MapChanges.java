@@ -1,10 +1,10 @@
 package dev.vedette.store.cluster;
 
 import dev.vedette.commands.Args;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.session.DeferredExec;
 import dev.vedette.store.session.Session;
 import dev.vedette.topology.ClusterMap;

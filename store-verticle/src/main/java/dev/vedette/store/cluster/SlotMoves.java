@@ -1,6 +1,6 @@
 package dev.vedette.store.cluster;
 
-import dev.vedette.store.control.ControlAgent;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.topology.ClusterMap;

@@ -124,7 +124,10 @@ public final class CommandChecks {
         if (dataset.persistence.asyncLoading && (anyFlags & CommandFlag.NO_ASYNC_LOADING.bit()) != 0) {
             return Errors.LOADING;
         }
-        if (dataset.control.refusal != null && dependsOnData(command, anyFlags) && !emptiesClusterNode(command)) {
+        if (dataset.control.refusal != null
+                && dependsOnData(command, anyFlags)
+                && !emptiesClusterNode(command)
+                && !inspectsClusterNode(command)) {
             return dataset.control.refusal;
         }
         if (scripts.isBusy() && !command.has(CommandFlag.ALLOW_BUSY)) {
@@ -161,6 +164,12 @@ public final class CommandChecks {
         return command.name().equals("flushall")
                 && instance.config.getBool("cluster-enabled")
                 && !dataset.control.writeQuorum;
+    }
+
+    /** With a write quorum, a cluster node may wait for RECOVER-SHARD. DBSIZE then shows its own data, as in Redis Cluster. */
+    private boolean inspectsClusterNode(Command command) {
+        boolean waits = dataset.control.awaitsClusterRole && dataset.control.writeQuorum;
+        return waits && command.name().equals("dbsize");
     }
 
     /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */

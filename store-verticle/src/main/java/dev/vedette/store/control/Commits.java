@@ -1,23 +1,27 @@
 package dev.vedette.store.control;
 
+import dev.vedette.controller.agent.Store;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.gate.CommitRounds;
 import dev.vedette.store.instance.Instance;
+import dev.vedette.store.role.Roles;
 import java.lang.System.Logger.Level;
 
 /** Connects a master's committed offset to the replies that wait for it, and gives up on those that wait too long. */
-final class Commits {
+final class Commits implements Store.Replies {
 
     private final Instance instance;
     private final Dataset dataset;
     private final CommitRounds rounds;
+    private final Roles roles;
 
     /** The end of the first round that timed out and is still uncommitted, or -1. */
     private long overdueOffset = -1;
 
     private long overdueSinceMillis;
 
-    Commits(Instance instance, Dataset dataset, CommitRounds rounds) {
+    Commits(Instance instance, Dataset dataset, CommitRounds rounds, Roles roles) {
+        this.roles = roles;
         this.instance = instance;
         this.dataset = dataset;
         this.rounds = rounds;
@@ -31,8 +35,19 @@ final class Commits {
         rounds.close(offset, Math.max(offset + 1, dataset.changes.offset()), nowMillis);
     }
 
-    /** Releases the replies up to the committed offset. */
-    void advance(long committedOffset) {
+    @Override
+    public boolean areHeld() {
+        return rounds.isEnabled();
+    }
+
+    @Override
+    public void hold() {
+        roles.keepStream();
+        rounds.enable();
+    }
+
+    @Override
+    public void release(long committedOffset) {
         if (committedOffset >= overdueOffset) {
             overdueOffset = -1;
         }
@@ -41,19 +56,20 @@ final class Commits {
         }
     }
 
-    long timeoutMillis() {
+    @Override
+    public long timeoutMs() {
         return instance.config.getLong("write-quorum-timeout");
     }
 
-    /** Closes the connections whose replies have waited for {@code write-quorum-timeout}. */
-    void expire(long nowMillis) {
-        long offset = rounds.discardUntil(nowMillis - timeoutMillis());
+    @Override
+    public void expire(long nowMillis) {
+        long offset = rounds.discardUntil(nowMillis - timeoutMs());
         if (offset < 0) {
             return;
         }
         if (overdueOffset < 0) {
             overdueOffset = offset;
-            overdueSinceMillis = nowMillis - timeoutMillis();
+            overdueSinceMillis = nowMillis - timeoutMs();
             instance.log.log(
                     Level.WARNING,
                     "Offset " + offset + " was not committed within write-quorum-timeout. Closing the clients that"
@@ -62,13 +78,13 @@ final class Commits {
         dataset.gate.advance();
     }
 
-    /** Returns for how long a round that has timed out has been uncommitted, or 0 if there is none. */
-    long overdueMillis(long nowMillis) {
+    @Override
+    public long overdueMs(long nowMillis) {
         return overdueOffset < 0 ? 0 : nowMillis - overdueSinceMillis;
     }
 
-    /** Stops holding replies. Those that still wait are discarded with their connections, or else sent. */
-    void stop(boolean discard) {
+    @Override
+    public void stop(boolean discard) {
         overdueOffset = -1;
         if (rounds.isEnabled()) {
             rounds.disable(discard);

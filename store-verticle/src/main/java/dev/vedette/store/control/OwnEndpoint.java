@@ -3,44 +3,20 @@ package dev.vedette.store.control;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.session.Session;
 import dev.vedette.topology.Endpoint;
+import java.util.List;
 
 /** Works out the address that this node announces: from the announce directives, or else as the voters reach it. */
-final class OwnEndpoint {
+record OwnEndpoint(ServerConfig config, Dataset dataset, String host) {
+    static final List<String> DIRECTIVES = List.of(
+            "cluster-announce-ip",
+            "cluster-announce-hostname",
+            "cluster-announce-port",
+            "cluster-announce-tls-port",
+            "cluster-announce-bus-port",
+            "cluster-replica-no-failover");
 
     private static final int CLUSTER_PORT_OFFSET = 10_000;
-
-    private final ServerConfig config;
-    private final Dataset dataset;
-    private String host;
-    private boolean learned;
-
-    /** @param host the address to announce until a voter has connected */
-    OwnEndpoint(ServerConfig config, Dataset dataset, String host) {
-        this.dataset = dataset;
-        this.config = config;
-        this.host = host;
-    }
-
-    /** Learns the address from a connection. The first one stays, unless it is a loopback address and this one is not. */
-    void reachedBy(Session session) {
-        String local = session.connection().localAddress();
-        if (!session.unixSocket && local.contains(":") && !local.endsWith(":0")) {
-            reachedAt(local.substring(0, local.lastIndexOf(':')).replaceAll("[\\[\\]]", ""));
-        }
-    }
-
-    void reachedAt(String address) {
-        if (!learned || isLoopback(host) && !isLoopback(address)) {
-            learned = true;
-            host = address;
-        }
-    }
-
-    private static boolean isLoopback(String address) {
-        return address.startsWith("127.") || address.equals("::1") || address.equals("0:0:0:0:0:0:0:1");
-    }
 
     Endpoint current() {
         int port = config.getInt("port");
@@ -54,7 +30,7 @@ final class OwnEndpoint {
                     announced("cluster-announce-bus-port", announced("cluster-port", base + CLUSTER_PORT_OFFSET)),
                     config.getString("cluster-announce-hostname"),
                     config.getBool("cluster-replica-no-failover"),
-                    isLoadingReplica());
+                    isLoading());
         }
         boolean tls = config.getBool("tls-replication") && tlsPort != 0;
         return new Endpoint(
@@ -65,10 +41,10 @@ final class OwnEndpoint {
                 "");
     }
 
-    private boolean isLoadingReplica() {
+    private boolean isLoading() {
         ReplicationState replication = dataset.replication;
-        return replication.isReplica()
-                && (dataset.persistence.loading || !replication.isSettled || replication.isEmptied());
+        return dataset.persistence.loading
+                || (replication.isReplica() && (!replication.isSettled || replication.isEmptied()));
     }
 
     private String announced(String directive) {

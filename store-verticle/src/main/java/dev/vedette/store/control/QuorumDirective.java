@@ -1,6 +1,6 @@
 package dev.vedette.store.control;
 
-import dev.vedette.store.dataset.Dataset;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.instance.Timers;
 import dev.vedette.store.role.Roles;
@@ -17,26 +17,23 @@ final class QuorumDirective {
     private static final long REWRITE_DELAY_MILLIS = 500;
 
     private final Instance instance;
-    private final Dataset dataset;
     private final Roles roles;
-    private final QuorumDriver driver;
-    private final Proposer proposer;
     private Runnable rewriteConfig = () -> {};
     private Timers.@Nullable Timer rewriteTimer;
     private @Nullable WriteQuorum rewrittenQuorum;
 
-    QuorumDirective(Instance instance, Dataset dataset, Roles roles, QuorumDriver driver, Proposer proposer) {
+    QuorumDirective(Instance instance, Roles roles) {
         this.instance = instance;
-        this.dataset = dataset;
         this.roles = roles;
-        this.driver = driver;
-        this.proposer = proposer;
     }
 
     /** Takes the value from the stored map at start-up. */
-    void restore(ClusterMap stored) {
-        rewrittenQuorum = driver.wantedQuorum();
-        instance.config.assign("write-quorum", stored.writeQuorum().toString());
+    void restore(ControlAgent agent) {
+        ClusterMap stored = agent.map();
+        if (stored != null) {
+            rewrittenQuorum = agent.store().wantedQuorum();
+            instance.config.assign("write-quorum", stored.writeQuorum().toString());
+        }
     }
 
     void rewriteWith(Runnable rewrite) {
@@ -45,18 +42,18 @@ final class QuorumDirective {
 
     /** Handles CONFIG SET. Returns null, or the reason for refusing it. */
     @Nullable
-    String changed() {
-        ClusterMap map = driver.map();
-        WriteQuorum wanted = driver.wantedQuorum();
+    String changed(ControlAgent agent) {
+        ClusterMap map = agent.map();
+        WriteQuorum wanted = agent.store().wantedQuorum();
         if (map == null) {
-            driver.directiveChanged();
+            agent.refresh();
             roles.notifySentinels();
-        } else if (!wanted.equals(map.writeQuorum()) || proposer.isPending(MapChange.SetWriteQuorum.class)) {
-            if (dataset.replication.isReplica() && !map.sharded()) {
+        } else if (!wanted.equals(map.writeQuorum()) || agent.isPending(MapChange.SetWriteQuorum.class)) {
+            if (agent.store().replication().isReplica() && !map.sharded()) {
                 return "the write quorum applies to the whole replication group; change it on the master";
             }
-            proposer.submit(new MapChange.SetWriteQuorum(wanted), error -> {
-                ClusterMap now = driver.state().map();
+            agent.submit(new MapChange.SetWriteQuorum(wanted), error -> {
+                ClusterMap now = agent.state().map();
                 if (error != null && now != null && !now.writeQuorum().equals(wanted)) {
                     instance.log.log(Level.WARNING, "write-quorum " + wanted + " was not applied: " + error);
                 }
@@ -66,8 +63,8 @@ final class QuorumDirective {
     }
 
     /** Makes CONFIG GET and the configuration file show the map's write quorum. */
-    void follow(ClusterMap map) {
-        if (!proposer.isPending(MapChange.SetWriteQuorum.class)) {
+    void follow(ControlAgent agent, ClusterMap map) {
+        if (!agent.isPending(MapChange.SetWriteQuorum.class)) {
             instance.config.assign("write-quorum", map.writeQuorum().toString());
         }
         if (!map.writeQuorum().equals(rewrittenQuorum)) {

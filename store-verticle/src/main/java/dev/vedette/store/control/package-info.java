@@ -1,10 +1,6 @@
 /**
- * The data node's end of the control plane, for quorum mode and cluster mode. It drives {@link
- * dev.vedette.topology.quorum.QuorumRules} and performs their effects.
- *
- * <p>Inputs: maps from the voters (CONTROL), acknowledgements from replicas, and changes that commands submit. Outputs:
- * the server's role, commits for the reply gate, reports for the voters, and the state file. Runs on the store's event
- * loop; a worker thread writes the state file.
+ * Connects the store to the {@code ControlAgent} of quorum mode and cluster mode. Inputs: the agent's decisions. Outputs: the server's role, commits
+ * for the reply gate, and the store's condition. Runs on the store's event loop.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -269,7 +269,7 @@ final class AppendOnlyLoad {
     private void loaded() {
         StoredPosition position = files().position();
         StoredPosition.Point point = position == null || skippedCommands ? null : position.point();
-        dataset.appendOnly.loadedOwnFiles = position != null && !skippedCommands;
+        dataset.appendOnly.loadedOffset = position == null || skippedCommands ? -1 : position.estimatedOffset();
         if (point != null) {
             readRecent(point, recent -> end(new Outcome.Loaded(files(), point, recent, database)));
             return;

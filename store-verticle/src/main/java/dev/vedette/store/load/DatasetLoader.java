@@ -2,6 +2,8 @@ package dev.vedette.store.load;
 
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.commands.CommandTable;
+import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.agent.Store;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.appendonly.StoredPosition;
 import dev.vedette.store.client.Pauses;
@@ -11,7 +13,6 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.connection.MasterConnection;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.Roles;
@@ -43,8 +44,7 @@ public final class DatasetLoader {
     private final Roles roles;
     private final MasterConnection master;
     private final ControlAgent control;
-    private @Nullable ReplicationPoint loadedPoint;
-    private boolean loadedAof;
+    private Store.@Nullable Loaded position;
     private Consumer<@Nullable String> done = failure -> {};
 
     public DatasetLoader(
@@ -97,9 +97,11 @@ public final class DatasetLoader {
                             StoredPosition.Point point = loaded.point();
                             if (point != null) {
                                 roles.restore(point.replid(), point.offset(), point.localWrites(), loaded.recent());
-                                loadedPoint = new ReplicationPoint(
-                                        point.replid(), point.offset(), loaded.database(), point.localWrites());
-                                loadedAof = true;
+                                position = point.localWrites()
+                                        ? null
+                                        : new Store.Loaded(point.replid(), point.offset(), true, true);
+                            } else if (dataset.appendOnly.loadedOffset >= 0) {
+                                position = new Store.Loaded("", dataset.appendOnly.loadedOffset, true, false);
                             }
                             master.select(loaded.database());
                             dataset.persistence.dirty = 0;
@@ -160,7 +162,7 @@ public final class DatasetLoader {
         if (point == null) {
             return;
         }
-        loadedPoint = point;
+        position = point.localWrites() ? null : new Store.Loaded(point.replid(), point.offset(), false, true);
         roles.restore(point.replid(), point.offset(), point.localWrites(), new byte[0]);
         master.select(Math.max(0, point.database()));
         for (LoadedDump.DroppedKey dropped : dump.dropped()) {
@@ -176,7 +178,7 @@ public final class DatasetLoader {
             done.accept(failure);
             return;
         }
-        control.start(loadedPoint, loadedAof);
+        control.start(position);
         done.accept(null);
     }
 

@@ -1,11 +1,11 @@
 package dev.vedette.store.migration;
 
 import dev.vedette.commands.CommandTable;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.connection.PeerLink;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;

@@ -1,7 +1,7 @@
 package dev.vedette.store.session;
 
-import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.wire.rdb.ServerVersion;
 import org.jspecify.annotations.Nullable;
 

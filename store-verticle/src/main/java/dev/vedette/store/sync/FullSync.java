@@ -2,6 +2,7 @@ package dev.vedette.store.sync;
 
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.connection.MasterConnection;
@@ -54,13 +55,13 @@ public final class FullSync {
     private final AppendOnlyFile appendOnly;
     private final DumpLoader loader;
     private final Runnable garbage;
-    private final Runnable newCopy;
+    private final ControlAgent control;
     private boolean copyReplaced;
     private long lastTerm = -1;
 
     /**
      * @param garbage called when a large amount of data has become garbage at once
-     * @param newCopy called once per load, before the old data is removed from memory or disk
+     * @param control notified before the old data is removed, and once the new data is served
      */
     public FullSync(
             Instance instance,
@@ -72,8 +73,8 @@ public final class FullSync {
             AppendOnlyFile appendOnly,
             DumpLoader loader,
             Runnable garbage,
-            Runnable newCopy) {
-        this.newCopy = newCopy;
+            ControlAgent control) {
+        this.control = control;
         this.instance = instance;
         this.dataset = dataset;
         this.scripts = scripts;
@@ -166,7 +167,7 @@ public final class FullSync {
     private void replaceCopy() {
         if (!copyReplaced) {
             copyReplaced = true;
-            newCopy.run();
+            control.fullSyncBegins();
         }
     }
 
@@ -230,6 +231,7 @@ public final class FullSync {
             file.inForce();
         }
         appendOnly.datasetReplaced();
+        control.fullSyncEnded();
         return at;
     }
 }

@@ -1,13 +1,13 @@
 package dev.vedette.store.sync;
 
-import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.StreamFeed;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.connection.MasterConnection;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Clock;
 import dev.vedette.store.role.ReplicationOutbox;

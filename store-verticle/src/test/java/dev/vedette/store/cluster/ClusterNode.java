@@ -33,7 +33,7 @@ final class ClusterNode {
                                 "cluster-announce-ip 10.0.0.1"),
                         Stream.of(configuration))
                 .toArray(String[]::new));
-        server.store.control.start(null, false);
+        server.store.control.start(null);
     }
 
     ClusterMap map() {

@@ -64,6 +64,8 @@ class ServerConfigTest {
         assertEquals("no", actual.remove("replica-refuse-empty-master"));
         assertEquals("off", actual.remove("write-quorum"));
         assertEquals("5000", actual.remove("write-quorum-timeout"));
+        assertEquals("no", actual.remove("write-quorum-auto-recover"));
+        assertEquals("500", actual.remove("voter-election-timeout"));
         assertEquals("linearizable", actual.remove("write-quorum-reads"));
         assertEquals("redis-7.0", actual.remove("repl-assumed-replica-version"));
         assertEquals("redis", actual.remove("dump-payload-format"));

@@ -76,7 +76,7 @@ final class TwoShards {
             links.add(new Link((node.port() == 7000 ? source : target).client(), failed));
             return links.getLast();
         };
-        server.store.control.start(null, false);
+        server.store.control.start(null);
         return server;
     }
 

@@ -1,7 +1,7 @@
 package dev.vedette.vertx.impl;
 
 import dev.vedette.replication.ReplicationVerticle;
-import dev.vedette.sentinel.cluster.ClusterVoter;
+import dev.vedette.sentinel.clusterport.ClusterVoter;
 import dev.vedette.store.ServerProcess;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.command.NodeFacts;

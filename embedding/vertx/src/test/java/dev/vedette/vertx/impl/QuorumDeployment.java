@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.MessageFormat;
@@ -248,6 +249,15 @@ final class QuorumDeployment implements AutoCloseable {
                     bundle,
                     arguments == null || arguments.length == 0 ? format : MessageFormat.format(format, arguments),
                     (Throwable) null);
+        }
+    }
+
+    /** Shuts nodes down as on SIGTERM. */
+    void stop(Node... nodes) throws IOException {
+        for (Node node : nodes) {
+            log.add("=== stop " + node + "\n");
+            node.shutdown(deadline());
+            node.awaitEnded(deadline());
         }
     }
 }

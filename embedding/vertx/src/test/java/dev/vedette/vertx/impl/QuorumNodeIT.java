@@ -354,7 +354,7 @@ class QuorumNodeIT {
     }
 
     @Test
-    void aCopyDoesNotSurviveAnOlderDumpOrACloneOfItsFiles() throws IOException {
+    void aCopySurvivesNeitherAnOlderDumpNorASecondStartFromItsFiles() throws IOException {
         try (QuorumGroup group = new QuorumGroup(directory, ON, "save 3600 1").found("one")) {
             Server b = group.b;
             Server c = group.c;
@@ -366,9 +366,15 @@ class QuorumNodeIT {
             c.stop();
             Files.copy(older, b.home.resolve("dump.rdb"), StandardCopyOption.REPLACE_EXISTING);
             Path claim = claimOf(c);
-            Files.move(Files.copy(claim, directory.resolve("clone")), claim, StandardCopyOption.REPLACE_EXISTING);
+            Path used = Files.copy(claim, directory.resolve("clone"));
             b.start();
             c.start();
+            group.vote(c);
+            assertEquals(before.get(1), c.report().copy());
+            c.kill();
+            Files.move(used, claim);
+            c.start();
+            c.put();
             assertNotEquals(before.get(0), b.report().copy());
             assertNotEquals(before.get(1), c.report().copy());
         }

@@ -1,12 +1,11 @@
 package dev.vedette.bus.local;
 
-import dev.vedette.topology.ClusterMap;
-import dev.vedette.topology.NodeReport;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +30,7 @@ public interface ClusterNode {
             String bindSource,
             String announcedHost,
             long nodeTimeoutMs,
+            long electionTimeoutMs,
             List<String> login) {}
 
     Context context();
@@ -53,43 +53,14 @@ public interface ClusterNode {
     @Nullable
     String refusal(List<String> credentials, boolean loopback);
 
-    /** Returns the newest map, or null until a new node has loaded its data. */
-    @Nullable
-    ClusterMap map();
+    /** Returns a check that the user who has just logged in still exists and may run CONTROL. A new password ends no connection. */
+    BooleanSupplier permission(List<String> credentials);
 
-    /** Runs the listener after each new map. */
-    void onMap(Runnable listener);
+    /** Records refused credentials in the ACL LOG. {@code peer} describes the connection as CLIENT LIST would. */
+    void loginRefused(List<String> credentials, String peer);
 
-    /** Returns true if the node has met no other node, and so changes its map without voters. */
-    boolean isLone();
-
-    NodeReport report();
-
-    /** Returns the report as soon as its sequence differs from this one, or at the timeout. */
-    Future<NodeReport> poll(long sequence, long timeoutMs);
-
-    /** Notes that another node has reached this one at this address. */
-    void reachedAt(String host);
+    ControlAgent agent();
 
     /** Notes a poll by a voter that is in contact with a majority. */
     void votersReached();
-
-    /** Delivers a committed map. */
-    Future<Void> put(ClusterMap map);
-
-    /** Makes a lone node wait for a voter at this address. Returns the map from which that voter must start. */
-    Future<ClusterMap> handOver(String voterAddress, int featureLevel);
-
-    /** Durably promises to ignore the maps of earlier generations. */
-    Future<Void> fence(long generation);
-
-    /** Pauses writes for a planned failover, and returns the final replication offset. */
-    Future<Long> pauseWrites(long durationMs);
-
-    void resumeWrites();
-
-    /** Returns true for a replica that is synchronized with its master and connected to it. */
-    boolean isLinked();
-
-    long keyCount();
 }

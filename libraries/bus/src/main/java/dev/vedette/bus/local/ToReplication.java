@@ -91,7 +91,7 @@ public sealed interface ToReplication {
      * @param term the new term
      * @param failover true to send PSYNC with the FAILOVER argument; the result arrives as {@link
      *     ToStore.FailoverAnswered}
-     * @param fenced true in quorum mode: the master must accept this node's {@link CopyIdentity} before PSYNC
+     * @param fenced true in quorum mode: the master must accept this node's {@code CopyIdentity} before PSYNC
      * @param savesLostWrites false if the master is known to have every write that was confirmed to a client
      */
     record Follow(long term, String host, int port, boolean failover, boolean fenced, boolean savesLostWrites)

@@ -70,7 +70,7 @@ public sealed interface ToStore {
      */
     record StopApplying(long term) implements ToStore {}
 
-    /** Request: identifies this node to its master in quorum mode. Reply: a {@link CopyIdentity}. Fails in another term. */
+    /** Request: identifies this node to its master in quorum mode. Reply: a {@code CopyIdentity}. Fails in another term. */
     record Identify(long term) implements ToStore {}
 
     /**

@@ -27,6 +27,9 @@ public sealed interface ToVoter {
     /** CLUSTER RECOVER-SHARD, for this node's shard. */
     record RecoverShard(boolean force) implements ToVoter {}
 
+    /** CLUSTER RAISE-FEATURE-LEVEL. */
+    record RaiseFeatureLevel() implements ToVoter {}
+
     /** CLUSTER VOTERS. Answered with lines in the format of INFO. */
     record Status() implements ToVoter {}
 

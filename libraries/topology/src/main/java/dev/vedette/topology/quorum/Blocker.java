@@ -24,7 +24,10 @@ public enum Blocker {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    public String advice() {
-        return advice;
+    public String advice(boolean sharded) {
+        if (sharded && this == NO_MAP) {
+            return "The voters have not confirmed this node's role since it started. See CLUSTER VOTERS.";
+        }
+        return sharded ? advice.replace("SENTINEL QUORUM", "CLUSTER").replace("sentinels", "voters") : advice;
     }
 }

@@ -5,8 +5,6 @@ import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Leader;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.Shard;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuorumRules {
 
-    /** The next state, and the effects to perform in order. */
-    public record Step(QuorumState state, List<QuorumEffect> effects) {}
+    /**
+     * The result of an event.
+     *
+     * @param newMap true if the node has accepted a map. Nothing waits until it is stored, because a restart fences the node
+     * @param newRole true if the caller must close its replication links, discard its held replies and take the new role
+     */
+    public record Step(QuorumState state, boolean newMap, boolean newRole) {}
 
     private QuorumRules() {}
 
@@ -39,7 +42,7 @@ public final class QuorumRules {
      * @param streamEnd the node's replication offset, including every change that it has made or applied
      */
     public static Step step(QuorumState state, QuorumEvent event, long nowMs, long streamEnd) {
-        List<QuorumEffect> effects = new ArrayList<>(2);
+        boolean newMap = false;
         Leader self = state.self();
         Endpoint endpoint = state.endpoint();
         ClusterMap map = state.map();
@@ -51,12 +54,12 @@ public final class QuorumRules {
                 otherCluster =
                         map != null && !map.clusterId().equals(received.map().clusterId());
                 map = received.map();
-                effects.add(new QuorumEffect.MapAccepted(map));
+                newMap = true;
             }
             case QuorumEvent.MapAdopted adopted -> {
                 otherCluster = true;
                 map = adopted.map();
-                effects.add(new QuorumEffect.MapAccepted(map));
+                newMap = true;
             }
             case QuorumEvent.CopyReplaced replaced ->
                 self = new Leader(self.nodeId(), self.startId(), replaced.copyId());
@@ -66,22 +69,18 @@ public final class QuorumRules {
         }
 
         Role role = roleOf(self, map);
-        Leadership leadership = state.leadership();
-        if (otherCluster || !role.equals(state.role())) {
-            effects.add(new QuorumEffect.RoleChanged(role));
-            leadership = Leadership.NEW;
-        }
+        boolean newRole = otherCluster || !role.equals(state.role());
+        Leadership leadership = newRole ? Leadership.NEW : state.leadership();
         Shard shard = map == null ? null : map.shardOf(self.nodeId());
         if (role instanceof Role.Leading && shard != null && shard.phase() != Shard.Phase.OFF) {
-            long before = leadership.committed();
+
             leadership = InSyncRules.step(leadership, shard, event, nowMs, streamEnd);
-            if (leadership.committed() > before) {
-                effects.add(new QuorumEffect.Committed(shard.epoch(), leadership.committed()));
-            }
+
         } else {
             leadership = Leadership.NEW;
         }
-        return new Step(new QuorumState(self, endpoint, map, otherCluster ? 0 : fence, role, leadership), effects);
+        return new Step(
+                new QuorumState(self, endpoint, map, otherCluster ? 0 : fence, role, leadership), newMap, newRole);
     }
 
     private static Role roleOf(Leader self, @Nullable ClusterMap map) {

@@ -34,7 +34,9 @@ public record QuorumState(
     /** Returns true for a newer map of this node's cluster, or for a first map. */
     public boolean accepts(ClusterMap other) {
         if (map != null && map.clusterId().equals(other.clusterId())) {
-            return other.version() > map.version() && other.generation() >= fence;
+            // An older sentinel drops the level from a map that it passes on.
+            boolean whole = other.featureLevel() >= map.featureLevel() || other.generation() > map.generation();
+            return whole && other.version() > map.version() && other.generation() >= fence;
         }
         return !isForeign(other) && !other.released();
     }
@@ -47,6 +49,11 @@ public record QuorumState(
                 && leading.epoch() == epoch;
     }
 
+    /** Returns this node's entry in the map, which may be from another start. */
+    public @Nullable Node entry() {
+        return map == null ? null : map.nodes().get(self.nodeId());
+    }
+
     public @Nullable Shard shard() {
         return map == null ? null : map.shardOf(self.nodeId());
     }
@@ -54,7 +61,7 @@ public record QuorumState(
     /** Returns true if the newest map lists this node's current copy. */
     public boolean inSync() {
         Shard shard = shard();
-        return shard != null && shard.inSync().contains(self.copy());
+        return registered() && shard != null && shard.inSync().contains(self.copy());
     }
 
     /** Returns the committed offset of the current epoch, or -1. */
@@ -81,7 +88,7 @@ public record QuorumState(
             return List.of();
         }
         List<MapChange> changes = new ArrayList<>(2);
-        Node listed = map.nodes().get(self.nodeId());
+        Node listed = entry();
         if (listed == null
                 ? !map.sharded()
                 : !registered() || !listed.endpoint().equals(endpoint)) {
@@ -96,7 +103,7 @@ public record QuorumState(
 
     /** Returns true if the map shows this start, and so was committed after it. */
     public boolean registered() {
-        Node listed = map == null ? null : map.nodes().get(self.nodeId());
+        Node listed = entry();
         return listed != null && listed.startId().equals(self.startId());
     }
 }

@@ -7,7 +7,6 @@ import dev.vedette.topology.Migration;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.WriteQuorum;
-import dev.vedette.topology.quorum.QuorumEffect;
 import dev.vedette.topology.quorum.QuorumEvent;
 import dev.vedette.topology.quorum.QuorumRules;
 import dev.vedette.topology.quorum.QuorumState;
@@ -97,7 +96,11 @@ final class SimulatedNode {
                 null,
                 List.of(),
                 stale,
-                0);
+                0,
+                0,
+                false,
+                false,
+                null);
     }
 
     void receive(ClusterMap map) {
@@ -107,7 +110,7 @@ final class SimulatedNode {
     private void handle(QuorumEvent event) {
         QuorumRules.Step step = QuorumRules.step(state, event, world.nowMs, data.offset);
         state = step.state();
-        if (step.effects().stream().anyMatch(QuorumEffect.RoleChanged.class::isInstance)) {
+        if (step.newRole()) {
             replicas.clear();
             held.clear();
             linked = false;
@@ -115,7 +118,7 @@ final class SimulatedNode {
         while (!held.isEmpty() && held.getFirst().offset() <= state.committed()) {
             held.removeFirst().send().run();
         }
-        if (step.effects().stream().anyMatch(QuorumEffect.MapAccepted.class::isInstance)) {
+        if (step.newMap()) {
             followMigrations(Objects.requireNonNull(state.map()));
         }
     }

@@ -273,6 +273,11 @@ public final class ClusterCommands {
                         "Lists the servers in this node's Hazelcast cluster.",
                         (in, call) -> in.voter.ask(call, new ToVoter.Discover())),
                 ofVoter(
+                        "raise-feature-level",
+                        2,
+                        "Finishes an upgrade by enabling the newest rules of the map.",
+                        (in, call) -> in.node.askVoter(call, new ToVoter.RaiseFeatureLevel())),
+                ofVoter(
                         "recover-shard",
                         -2,
                         "Promotes the best remaining copy of a shard that has no in-sync copy.",

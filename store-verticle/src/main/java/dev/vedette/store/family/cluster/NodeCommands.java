@@ -262,7 +262,7 @@ final class NodeCommands {
         call.fail(Errors.SYNTAX);
     }
 
-    private void askVoter(Call call, ToVoter request) {
+    void askVoter(Call call, ToVoter request) {
         cluster.changes.await(
                 call,
                 done -> cluster.controlPlane

@@ -9,15 +9,18 @@ import static dev.vedette.commands.CommandFlag.SKIP_SLOWLOG;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.controller.HostPort;
+import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapJson;
+import dev.vedette.topology.NodeReport;
+import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
@@ -79,16 +82,16 @@ public final class ControlCommands {
     private void put(Call call) {
         ClusterMap map = parse(call, ClusterMap.class);
         if (map != null) {
-            agent.reachedBy(call.session());
-            agent.put(map, new Pending(call, Long.MAX_VALUE, agent::report));
+            reachedBy(call.session());
+            agent.put(map, new Pending(call, agent::report));
         }
     }
 
     private void found(Call call) {
         Founding founding = parse(call, Founding.class);
         if (founding != null) {
-            agent.reachedBy(call.session());
-            agent.found(founding, new Pending(call, Long.MAX_VALUE, agent::founding));
+            reachedBy(call.session());
+            agent.found(founding, new Pending(call, () -> agent.report().founding()));
         }
     }
 
@@ -96,7 +99,7 @@ public final class ControlCommands {
         long generation = call.integerArg(
                 2, 1, Long.MAX_VALUE / ClusterMap.VERSIONS_PER_GENERATION - 1, "ERR generation is out of range");
         if (!call.failed()) {
-            agent.fence(generation, new Pending(call, Long.MAX_VALUE, agent::map));
+            agent.fence(generation, new Pending(call, agent::map));
         }
     }
 
@@ -108,11 +111,22 @@ public final class ControlCommands {
         if (call.failed()) {
             return;
         }
-        agent.reachedBy(call.session());
-        if (timeoutMillis == 0 || agent.report().sequence() != sequence) {
-            write(call.session(), agent.report());
+        reachedBy(call.session());
+        Future<NodeReport> report = agent.poll(sequence, timeoutMillis);
+        if (report.isComplete()) {
+            write(call.session(), report.result());
         } else {
-            agent.watchReport(new Poll(call, call.wallMillis() + timeoutMillis, sequence));
+            Pending pending = new Pending(call, report::result);
+            report.onSuccess(_ -> pending.accept(null));
+        }
+    }
+
+    /** Marks a voter's connection, which also shows the address at which this node is reached. */
+    private void reachedBy(Session voter) {
+        voter.options.voter = true;
+        String local = voter.connection().localAddress();
+        if (!voter.unixSocket && local.contains(":") && !local.endsWith(":0")) {
+            agent.reachedAt(HostPort.parse(local).host().replace("[", "").replace("]", ""));
         }
     }
 
@@ -134,22 +148,20 @@ public final class ControlCommands {
     }
 
     /** A call that replies with a value once it has received null, or else with the error that it has received. */
-    private static class Pending implements Session.Wait, Consumer<@Nullable String> {
+    private static final class Pending implements Session.Wait, Consumer<@Nullable String> {
         private final Session session;
         private final BlockedClients blocked;
-        private final long deadlineMillis;
         private final Supplier<@Nullable Object> value;
 
-        Pending(Call call, long deadlineMillis, Supplier<@Nullable Object> value) {
+        Pending(Call call, Supplier<@Nullable Object> value) {
             this.session = call.session();
             this.blocked = call.dispatcher().blocked();
-            this.deadlineMillis = deadlineMillis;
             this.value = value;
             call.waitFor(this);
         }
 
         @Override
-        public final void accept(@Nullable String error) {
+        public void accept(@Nullable String error) {
             if (session.waiting != this) {
                 return;
             }
@@ -162,43 +174,19 @@ public final class ControlCommands {
         }
 
         @Override
-        public final long deadlineMillis() {
-            return deadlineMillis;
+        public long deadlineMillis() {
+            return Long.MAX_VALUE;
         }
 
         @Override
-        public final void timedOut(Session client) {
-            write(client, value.get());
-        }
+        public void timedOut(Session client) {}
 
         @Override
         public void cancel(Session client) {}
 
         @Override
-        public final boolean survivesRoleChange() {
+        public boolean survivesRoleChange() {
             return true;
-        }
-    }
-
-    /** A poll that waits for a report with another sequence number. */
-    private final class Poll extends Pending implements Runnable {
-        private final long sequence;
-
-        Poll(Call call, long deadlineMillis, long sequence) {
-            super(call, deadlineMillis, agent::report);
-            this.sequence = sequence;
-        }
-
-        @Override
-        public void run() {
-            if (agent.report().sequence() != sequence) {
-                accept(null);
-            }
-        }
-
-        @Override
-        public void cancel(Session client) {
-            agent.unwatchReport(this);
         }
     }
 }

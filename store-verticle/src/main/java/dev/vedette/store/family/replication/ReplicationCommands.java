@@ -12,7 +12,6 @@ import static dev.vedette.commands.CommandFlag.NO_MULTI;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
-import dev.vedette.bus.local.CopyIdentity;
 import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.ToReplication;
@@ -22,12 +21,13 @@ import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
+import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.command.AccessControl;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.control.ControlAgent;
 import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.instance.Instance;
 import dev.vedette.store.role.AckWait;
@@ -169,7 +169,7 @@ public final class ReplicationCommands {
         if (call.args().is(1, "no") && call.args().is(2, "one")) {
             if (state.isReplica()) {
                 roles.lead();
-                control.roleChanged();
+                control.refresh();
                 log.log(Level.INFO, "MASTER MODE enabled (user request from '" + describe(call.session()) + "')");
             }
             call.out().ok();
@@ -191,7 +191,7 @@ public final class ReplicationCommands {
             return;
         }
         roles.follow(host, (int) port, false);
-        control.roleChanged();
+        control.refresh();
         log.log(
                 Level.INFO,
                 "REPLICAOF " + host + ":" + port + " enabled (user request from '" + describe(call.session()) + "')");
@@ -347,7 +347,7 @@ public final class ReplicationCommands {
             call.fail("NOMASTERLINK Can't SYNC while failing over");
             return;
         }
-        String fenced = control.syncRefusal(session.replica.identity);
+        String fenced = control.links().refusal(session.replica.identity);
         if (fenced != null) {
             call.fail("NOMASTERLINK " + fenced);
             return;
@@ -420,7 +420,8 @@ public final class ReplicationCommands {
             tail(call);
             return;
         }
-        if (call.argc() == 7 && call.args().is(1, "quorum")) {
+        if ((call.argc() == 7 || (call.argc() == 9 && call.args().is(7, "start")))
+                && call.args().is(1, "quorum")) {
             identify(call);
             return;
         }
@@ -443,16 +444,17 @@ public final class ReplicationCommands {
         call.out().ok();
     }
 
-    /** REPLCONF QUORUM cluster epoch node copy next-copy: makes the acknowledgements on this link count. */
+    /** REPLCONF QUORUM cluster epoch node copy next-copy [START id]: makes the acknowledgements on this link count. */
     private void identify(Call call) {
         Args args = call.args();
         long epoch = call.integerArg(3);
         if (call.failed()) {
             return;
         }
-        CopyIdentity identity = new CopyIdentity(args.text(2), epoch, args.text(4), args.text(5), args.text(6));
+        CopyIdentity identity = new CopyIdentity(
+                args.text(2), epoch, args.text(4), args.text(5), args.text(6), call.argc() == 9 ? args.text(8) : "");
         String refusal = call.session().kind == Session.Kind.NORMAL
-                ? control.syncRefusal(identity)
+                ? control.links().refusal(identity)
                 : "REPLCONF QUORUM must precede PSYNC";
         if (refusal == null) {
             call.session().replica.identity = identity;

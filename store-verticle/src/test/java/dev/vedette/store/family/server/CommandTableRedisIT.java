@@ -34,6 +34,7 @@ class CommandTableRedisIT {
             "cluster|importslots",
             "cluster|relay",
             "cluster|discover",
+            "cluster|raise-feature-level",
             "cluster|recover-shard",
             "cluster|recover-voters",
             "cluster|voters");

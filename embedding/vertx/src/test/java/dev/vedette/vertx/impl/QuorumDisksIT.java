@@ -1,0 +1,149 @@
+package dev.vedette.vertx.impl;
+
+import static dev.vedette.vertx.impl.QuorumDeployment.send;
+import static dev.vedette.vertx.impl.QuorumDeployment.status;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real stores and voters whose directories are moved or rolled back, and whose copies are all interrupted at once. */
+class QuorumDisksIT {
+    private static final String AOF = "write-quorum majority\nappendonly yes";
+
+    @TempDir
+    Path directory;
+
+    private int copies;
+
+    private Path backUp(QuorumDeployment group, Node node) {
+        group.await("the directory is copied while no file is being replaced", () -> {
+            Path copy = directory.resolve("copy" + ++copies);
+            for (Path file : QuorumDeployment.files(node.directory())) {
+                Files.copy(file, copy.resolve(node.directory().relativize(file)));
+            }
+        });
+        return directory.resolve("copy" + copies);
+    }
+
+    private void putInPlace(Path backup, Node node) throws IOException {
+        Files.move(node.directory(), directory.resolve("old" + ++copies));
+        Files.move(backup, node.directory());
+    }
+
+    private static void crashAll(QuorumDeployment group) throws IOException {
+        group.kill(group.servers.toArray(Node[]::new));
+        for (Node server : group.servers) {
+            group.start(server);
+        }
+    }
+
+    private static void awaitBlocked(QuorumDeployment group, String advice) {
+        for (Node sentinel : group.sentinels) {
+            group.await("the status is blocked", () -> {
+                Map<String, String> status = status(sentinel);
+                assertEquals("blocked", status.get("state"));
+                assertTrue(String.valueOf(status.get("advice")).contains(advice), status.toString());
+            });
+        }
+    }
+
+    private static List<Node> replicas(QuorumDeployment group) {
+        Node master = group.awaitHealthy(3);
+        return group.servers.stream().filter(server -> !server.equals(master)).toList();
+    }
+
+    private static void awaitClaims(QuorumDeployment group) {
+        group.awaitHealthy(3);
+        for (Node server : group.servers) {
+            group.await(
+                    "the claim",
+                    () -> assertTrue(
+                            Files.size(server.directory().resolve("quorum-" + server.port() + ".json.copy")) > 0));
+        }
+    }
+
+    @Test
+    void movedDirectoriesServeAgainAndATotalCrashNeedsTheDirective() throws IOException {
+        try (QuorumDeployment group = new QuorumDeployment(directory, AOF, "")) {
+            group.awaitHealthy(3);
+            group.write();
+            List<Node> all = Stream.concat(group.sentinels.stream(), group.servers.stream())
+                    .toList();
+            group.stop(all.toArray(Node[]::new));
+            for (Node node : all) {
+                putInPlace(backUp(group, node), node);
+                group.start(node);
+            }
+            group.awaitHealthy(3);
+            group.write();
+            assertFalse(group.log().contains("RECOVER-"), group::log);
+
+            crashAll(group);
+            awaitBlocked(group, "RECOVER-SHARD");
+            for (Node server : group.servers) {
+                assertEquals("OK", send(server, "CONFIG SET write-quorum-auto-recover yes"));
+            }
+            group.write();
+            assertTrue(group.log().contains("Confirmed writes may be missing"), group::log);
+        }
+    }
+
+    @Test
+    void aRolledBackReplicaIsNotPromotedButFsyncedCopiesSurviveATotalCrash() throws IOException {
+        try (QuorumDeployment group = new QuorumDeployment(directory, AOF + "\nappendfsync always", "")) {
+            awaitClaims(group);
+            group.write();
+            crashAll(group);
+            group.write();
+
+            awaitClaims(group);
+            Node rolledBack = replicas(group).getFirst();
+            Node intact = replicas(group).getLast();
+            Path snapshot = backUp(group, rolledBack);
+            Node master = group.write();
+            group.kill(master);
+            group.kill(rolledBack, intact);
+            putInPlace(snapshot, rolledBack);
+            group.start(rolledBack);
+            awaitBlocked(group, "rolled-back disk");
+            group.start(intact);
+            group.start(master);
+            assertNotEquals(rolledBack, group.write());
+        }
+    }
+
+    @Test
+    void aCompleteSnapshotOutlivesItsMaster() throws IOException {
+        try (QuorumDeployment group = new QuorumDeployment(directory, "write-quorum majority", "")) {
+            List<Node> replicas = replicas(group);
+            Node master = group.write();
+            for (Node replica : replicas) {
+                assertEquals("OK", send(replica, "CONFIG SET key-load-delay 4000000"));
+                assertEquals("OK", send(replica, "CONFIG REWRITE"));
+            }
+            group.kill(replicas.toArray(Node[]::new));
+            for (Node replica : replicas) {
+                Files.deleteIfExists(replica.directory().resolve("dump.rdb"));
+                group.start(replica);
+            }
+            for (Node replica : replicas) {
+                group.await(
+                        "the replica loads",
+                        () -> assertTrue(send(replica, "INFO").matches("(?s).*\n(loading:1|master_link_status:up).*")));
+            }
+            group.kill(master);
+            group.startEmpty(master);
+            assertNotEquals(master, group.write());
+        }
+    }
+}

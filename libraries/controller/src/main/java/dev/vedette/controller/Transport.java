@@ -1,0 +1,51 @@
+package dev.vedette.controller;
+
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Founding;
+import dev.vedette.topology.NodeReport;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Requests to other processes, by {@code host:port}. A request may be lost or repeated. Every future completes. */
+public interface Transport {
+    /** A kind of request between controllers. The request and the reply are records. */
+    record Topic<Q, R>(String name, Class<Q> request, Class<R> reply) {}
+
+    /** A request or reply without content. */
+    record Empty() {}
+
+    /** The peer has rejected the request or the login, so an immediate retry is pointless. */
+    final class Refused extends Exception {
+        public Refused(String reason) {
+            super(reason, null, false, false);
+        }
+    }
+
+    /** A voter's connection to a data node's agent. */
+    interface NodeChannel {
+        /** Returns the report once its sequence differs, or at the timeout. {@code hasLeader} describes the sender. */
+        Future<NodeReport> poll(long sequence, long timeoutMs, boolean hasLeader);
+
+        /** Delivers a committed map, as a delta if the node's current map is given. */
+        Future<NodeReport> put(ClusterMap map, @Nullable ClusterMap base);
+
+        Future<Optional<ClusterMap>> fetchMap();
+
+        /** Makes the node refuse the maps of all earlier generations, and returns its map. */
+        Future<Optional<ClusterMap>> fence(long generation);
+
+        /** Proposes a founding, and returns the one that the node has accepted. */
+        Future<Founding> found(Founding founding);
+
+        void close();
+    }
+
+    NodeChannel connect(String address);
+
+    <Q, R> Future<R> request(String address, Topic<Q, R> topic, Q request);
+
+    /** Registers a topic's handler, which also receives the sender's IP address. */
+    <Q, R> void serve(Topic<Q, R> topic, BiFunction<Q, String, Future<R>> handler);
+}

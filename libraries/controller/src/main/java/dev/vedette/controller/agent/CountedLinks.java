@@ -1,0 +1,83 @@
+package dev.vedette.controller.agent;
+
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Copy;
+import dev.vedette.topology.Leader;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.Shard;
+import dev.vedette.topology.quorum.QuorumEvent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A master's replica links whose acknowledgements count, by client id. */
+public final class CountedLinks {
+    private final QuorumDriver driver;
+    private final Store store;
+    private final Map<Long, Copy> copies = new HashMap<>();
+
+    CountedLinks(QuorumDriver driver, Store store) {
+        this.driver = driver;
+        this.store = store;
+    }
+
+    /** Returns why a replica with this identity, or with none, may not synchronize now, or null if it may. */
+    public @Nullable String refusal(@Nullable CopyIdentity replica) {
+        if (replica == null) {
+            return driver.isWaitingMaster() ? "Can't SYNC while this server waits for its role" : null;
+        }
+        if (!store.replies().areHeld() || !driver.state().acceptsReplica(replica.clusterId(), replica.epoch())) {
+            return "This server does not lead epoch " + replica.epoch() + " of cluster " + replica.clusterId();
+        }
+        Node node = entry(replica.nodeId());
+        boolean registered =
+                replica.startId().isEmpty() || (node != null && node.startId().equals(replica.startId()));
+        return registered ? null : "This server's map does not show the replica's current start";
+    }
+
+    private @Nullable Node entry(String nodeId) {
+        ClusterMap map = driver.map();
+        return map == null ? null : map.nodes().get(nodeId);
+    }
+
+    /**
+     * Records a replica's progress.
+     *
+     * @param online false during a full sync; a link's first report is online only after a partial resync
+     * @param ackOffset 0 until the first acknowledgement
+     */
+    public void progressed(long clientId, CopyIdentity replica, boolean online, long ackOffset) {
+        Copy copy = copies.computeIfAbsent(
+                clientId, _ -> new Copy(replica.nodeId(), online ? replica.copyId() : replica.nextCopyId()));
+        if (online && ackOffset > 0 && refusal(replica) == null) {
+            driver.step(new QuorumEvent.Acked(copy, replica.epoch(), ackOffset));
+        }
+    }
+
+    public void closed(long clientId) {
+        Copy copy = copies.remove(clientId);
+        if (copy != null && !copies.containsValue(copy)) {
+            driver.step(new QuorumEvent.LinkClosed(copy));
+        }
+    }
+
+    /** Returns the change that hands this master's shard to a replica, or null if that is not in the in-sync set. */
+    public @Nullable MapChange promotion(long clientId, long offset) {
+        Shard shard = driver.state().shard();
+        Copy copy = copies.get(clientId);
+        Node node = copy == null ? null : entry(copy.nodeId());
+        if (shard == null || copy == null || node == null || !shard.inSync().contains(copy)) {
+            return null;
+        }
+        Leader leader = new Leader(node.id(), node.startId(), copy.copyId());
+        return new MapChange.Promote(shard.id(), shard.version(), leader, offset, List.of(), false);
+    }
+
+    /** Closes the links of an epoch that has ended. */
+    void closeAll() {
+        copies.clear();
+        store.replication().closeReplicas();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.vedette.controller.group;
+
+import dev.vedette.controller.HostPort;
+import dev.vedette.controller.Platform;
+import dev.vedette.controller.Transport;
+import dev.vedette.controller.Voter;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Exchanges {@link PeerStatus}es with the other sentinels of one master. */
+final class GroupPeers {
+    private static final long PERIOD_MS = 500;
+    private static final long FRESH_MS = 2000;
+
+    /** The period for a sentinel that does not know the command, and may be upgraded. */
+    private static final long UNSUPPORTED_PERIOD_MS = 3000;
+
+    /** A status with its position in the sender's order, because the two carriers can reorder messages. */
+    private record Message(long sequence, PeerStatus status) {}
+
+    private record Received(Message message, long atMs) {}
+
+    private final Platform platform;
+    private final Transport transport;
+    private final Transport.Topic<Message, Message> topic;
+    private final Consumer<PeerStatus> listener;
+    private final Map<String, Received> byRunId = new HashMap<>();
+    private final Map<String, Long> dueMsByAddress = new HashMap<>();
+    private @Nullable Message own;
+    private long sequence;
+
+    GroupPeers(Platform platform, Transport transport, String name, long firstSequence, Consumer<PeerStatus> listener) {
+        this.platform = platform;
+        this.transport = transport;
+        this.listener = listener;
+        sequence = firstSequence;
+        topic = new Transport.Topic<>("status:" + name, Message.class, Message.class);
+        transport.serve(
+                topic,
+                (message, _) -> own == null
+                        ? Future.failedFuture("this sentinel is not ready")
+                        : Future.succeededFuture(own).andThen(_ -> record(message)));
+    }
+
+    /** Returns the statuses of the reachable sentinels. */
+    List<PeerStatus> statuses() {
+        byRunId.values().removeIf(received -> platform.nowMs() - received.atMs > FRESH_MS);
+        return byRunId.values().stream()
+                .map(received -> received.message.status)
+                .toList();
+    }
+
+    /** Sends this sentinel's status to each peer that is due, and to all of them if it has changed. */
+    void publish(PeerStatus status, List<String> sentinels, List<Voter> voters) {
+        Set<String> targets = new LinkedHashSet<>(sentinels);
+        voters.forEach(voter -> targets.add(voter.address()));
+        statuses().forEach(peer -> targets.add(peer.address()));
+        targets.remove(status.address());
+        dueMsByAddress.keySet().retainAll(targets);
+        if (own == null || !own.status.equals(status)) {
+            own = new Message(++sequence, status);
+            dueMsByAddress.clear();
+        }
+        for (String address : targets) {
+            if (platform.nowMs() >= dueMsByAddress.getOrDefault(address, 0L)) {
+                send(address, own);
+            }
+        }
+    }
+
+    private void send(String address, Message message) {
+        dueMsByAddress.put(address, platform.nowMs() + PERIOD_MS);
+        transport.request(address, topic, message).onComplete(this::record, failure -> {
+            if (String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).startsWith("unknown")) {
+                dueMsByAddress.replace(address, platform.nowMs() + UNSUPPORTED_PERIOD_MS);
+            }
+        });
+    }
+
+    private void record(Message message) {
+        PeerStatus status = message.status;
+        Received last = byRunId.get(status.runId());
+        if (own == null
+                || status.runId().equals(own.status.runId())
+                || (last != null && last.message.sequence > message.sequence)) {
+            return;
+        }
+        var _ = HostPort.parse(status.address());
+        // A sentinel that was replaced at its address is gone.
+        byRunId.values().removeIf(other -> other.message.status.address().equals(status.address()));
+        byRunId.put(status.runId(), new Received(message, platform.nowMs()));
+        listener.accept(status);
+    }
+}

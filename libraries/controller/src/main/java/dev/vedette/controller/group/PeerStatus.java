@@ -1,0 +1,39 @@
+package dev.vedette.controller.group;
+
+import dev.vedette.topology.Founding;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sentinel's state for one master, which it sends to the other sentinels twice a second and after each change.
+ *
+ * @param runId its run ID, which is also its name on the event bus
+ * @param address the address that it announces
+ * @param voterId the id under which it votes or can be added; empty while it cannot use its directory
+ * @param votesIn the cluster whose Raft group it belongs to, or empty
+ * @param follows the cluster of its newest map, or empty
+ * @param accepted the founding that it supports
+ * @param leading true if it is the Raft leader
+ * @param master the master's address in its configuration; empty during a failover
+ * @param currentEpoch its Sentinel epoch
+ * @param downEpoch the epoch in the map whose master it considers down, or 0
+ * @param featureLevel the highest feature level that it supports
+ */
+public record PeerStatus(
+        String runId,
+        String address,
+        String voterId,
+        String votesIn,
+        String follows,
+        @Nullable Founding accepted,
+        boolean leading,
+        String master,
+        long currentEpoch,
+        long downEpoch,
+        int featureLevel) {
+
+    boolean supports(String clusterId) {
+        return votesIn.equals(clusterId)
+                || follows.equals(clusterId)
+                || (accepted != null && accepted.clusterId().equals(clusterId));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.vedette.controller.group;
+
+import java.util.List;
+
+/**
+ * The state of one master's Raft group, as this sentinel sees it.
+ *
+ * @param state off, founding, joining, observing, ok, blocked, no-majority or error
+ * @param role leader, follower or none
+ * @param leader the Raft leader's address, or empty
+ * @param majority true if the group has a leader, and so can change the map
+ * @param peersOnBus the number of other sentinels that reply on the event bus
+ * @param advice what an operator should do, or empty
+ */
+public record QuorumStatus(
+        String state,
+        String role,
+        String leader,
+        List<String> voters,
+        List<String> unreachableVoters,
+        boolean majority,
+        long peersOnBus,
+        String clusterId,
+        long mapVersion,
+        long epoch,
+        String writeQuorum,
+        String master,
+        List<String> inSync,
+        int minInSync,
+        int featureLevel,
+        String advice) {
+
+    /** The status of a master that does not use quorum mode. */
+    public static final QuorumStatus OFF = withoutMap("off", "");
+
+    static QuorumStatus withoutMap(String state, String advice) {
+        return new QuorumStatus(
+                state, "none", "", List.of(), List.of(), false, 0, "", 0, 0, "off", "", List.of(), 0, 0, advice);
+    }
+
+    public boolean isOff() {
+        return state.equals(OFF.state);
+    }
+
+    public int reachableVoters() {
+        return voters.size() - unreachableVoters.size();
+    }
+}

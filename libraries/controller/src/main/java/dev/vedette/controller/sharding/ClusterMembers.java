@@ -1,0 +1,202 @@
+package dev.vedette.controller.sharding;
+
+import dev.vedette.controller.Transport;
+import dev.vedette.controller.Transport.Empty;
+import dev.vedette.controller.Transport.Topic;
+import dev.vedette.controller.Verdict;
+import dev.vedette.controller.Voter;
+import dev.vedette.controller.VoterStatus;
+import dev.vedette.controller.voter.NodeLinks;
+import dev.vedette.controller.voter.OperatorCommands;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.NodeReport;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster's nodes and voters as any node reaches them, whether or not that node votes. */
+final class ClusterMembers implements OperatorCommands.Members {
+    record Query(String clusterId) {}
+
+    record Proposal(String clusterId, MapChange change) {}
+
+    record Fence(String clusterId, long generation) {}
+
+    /** The Raft group's state as its leader sees it. {@code advice} is null unless an operator must act. */
+    record Group(
+            String address,
+            long term,
+            List<String> voters,
+            List<String> unresponsive,
+            @Nullable String advice) {}
+
+    private static final Topic<Query, Group> LEADER = new Topic<>("leader", Query.class, Group.class);
+    private static final Topic<Proposal, Verdict> PROPOSE = new Topic<>("propose", Proposal.class, Verdict.class);
+    private static final Topic<Fence, NodeReport> FENCE = new Topic<>("fence", Fence.class, NodeReport.class);
+    private static final Topic<Empty, ClusterMap> MAP = new Topic<>("map", Empty.class, ClusterMap.class);
+    private static final Topic<Query, Empty> TAKE_OVER = new Topic<>("take-over", Query.class, Empty.class);
+    private static final String FOLLOWER = "this voter is not the leader";
+
+    final OperatorCommands commands;
+
+    private final LocalNode node;
+    private final Transport transport;
+    private final AddressBook addresses;
+    private final NodeLinks links;
+
+    ClusterMembers(LocalNode node, AddressBook addresses, NodeLinks links) {
+        this.node = node;
+        this.addresses = addresses;
+        this.links = links;
+        transport = node.transport();
+        commands = new OperatorCommands(node.platform(), node.log(), this);
+        transport.serve(LEADER, (query, _) -> describe(query.clusterId));
+        transport.serve(
+                PROPOSE,
+                (proposal, _) -> require(node.log().map(), proposal.clusterId)
+                        .compose(_ -> node.log().propose(proposal.change)));
+        transport.serve(MAP, (_, _) -> Future.succeededFuture(Objects.requireNonNull(node.map(), "no map")));
+        transport.serve(
+                FENCE,
+                (fence, _) -> require(node.map(), fence.clusterId)
+                        .compose(_ -> node.agent().outcome(done -> node.agent().fence(fence.generation, done))));
+        transport.serve(
+                TAKE_OVER,
+                (query, _) -> require(node.map(), query.clusterId)
+                        .compose(map -> commands.recoverVoters(map, true).map(new Empty())));
+    }
+
+    private static Future<ClusterMap> require(@Nullable ClusterMap map, String clusterId) {
+        return map != null && map.clusterId().equals(clusterId)
+                ? Future.succeededFuture(map)
+                : Future.failedFuture("this node has no such part in cluster " + clusterId);
+    }
+
+    private Future<Group> describe(String clusterId) {
+        return require(node.log().map(), clusterId).compose(map -> {
+            VoterStatus status = node.log().status();
+            if (status.role() != VoterStatus.Role.LEADER) {
+                return Future.failedFuture(Objects.requireNonNullElse(status.error(), FOLLOWER));
+            }
+            List<String> unresponsive = status.voters().stream()
+                    .filter(voter -> status.unresponsive().containsKey(voter.id()))
+                    .map(Voter::address)
+                    .sorted()
+                    .toList();
+            boolean fenced = links.reports().stream()
+                    .anyMatch(report -> report.clusterId().equals(clusterId) && report.fence() > map.generation());
+            String advice = fenced ? "A recovery of the voters has not finished. Repeat CLUSTER RECOVER-VOTERS" : null;
+            return Future.succeededFuture(
+                    new Group(node.address(), status.term(), status.addresses(), unresponsive, advice));
+        });
+    }
+
+    /** Finds the leader by querying all the voters in the map at once. */
+    private Future<Group> leader(ClusterMap map) {
+        Promise<Group> found = Promise.promise();
+        describe(map.clusterId()).onSuccess(found::tryComplete);
+        List<Future<Group>> replies = map.voters().stream()
+                .map(voter -> transport
+                        .request(voter, LEADER, new Query(map.clusterId()))
+                        .onSuccess(found::tryComplete))
+                .toList();
+        Future.join(replies).onComplete(_ -> {
+            long running = replies.stream()
+                    .filter(reply ->
+                            reply.failed() && FOLLOWER.equals(reply.cause().getMessage()))
+                    .count();
+            found.tryFail(
+                    2 * running > replies.size()
+                            ? "The cluster's voters are electing a leader. If that takes long, raise voter-election-timeout"
+                            : "The cluster's voters have no leader. A majority of " + String.join(", ", map.voters())
+                                    + " must be running and reachable. If they are lost for good, run CLUSTER RECOVER-VOTERS");
+        });
+        return found.future();
+    }
+
+    /** Returns the reply to CLUSTER VOTERS, in the format of INFO. */
+    Future<String> status() {
+        ClusterMap map = node.map();
+        if (map == null || node.isLone()) {
+            return Future.succeededFuture(format("lone", new Group("", 0, List.of(), List.of(), null)));
+        }
+        return leader(map)
+                .map(group -> format("ok", group))
+                .otherwise(failure ->
+                        format("no-leader", new Group("", 0, map.voters(), List.of(), failure.getMessage())));
+    }
+
+    private String format(String status, Group group) {
+        VoterStatus own = node.log().status();
+        return String.join(
+                "\r\n",
+                "status:" + status,
+                "role:" + own.role().name().toLowerCase(Locale.ROOT),
+                "leader:" + group.address,
+                "term:" + group.term,
+                "voters:" + String.join(" ", group.voters),
+                "unresponsive:" + String.join(" ", group.unresponsive),
+                "error:" + Objects.toString(own.error(), Objects.toString(group.advice, "")) + "\r\n");
+    }
+
+    @Override
+    public Future<Boolean> haveLeader(ClusterMap map) {
+        return leader(map).map(true).otherwise(false);
+    }
+
+    @Override
+    public Future<Verdict> propose(MapChange change) {
+        ClusterMap map = node.map();
+        return map == null
+                ? Future.failedFuture("This node is still loading its data")
+                : leader(map)
+                        .compose(group ->
+                                transport.request(group.address, PROPOSE, new Proposal(map.clusterId(), change)));
+    }
+
+    @Override
+    public Future<Map<NodeReport, Long>> survey(ClusterMap map) {
+        Map<NodeReport, Long> keys = new TreeMap<>(Comparator.comparing(NodeReport::nodeId));
+        List<Future<Introduction>> requests = new ArrayList<>();
+        for (Node other : map.nodes().values()) {
+            String hint = addresses.hint(other.id());
+            requests.add(introduce(other.endpoint().clusterAddress(), other, map)
+                    .recover(failure -> hint == null ? Future.failedFuture(failure) : introduce(hint, other, map))
+                    .onSuccess(reply -> keys.put(reply.report(), reply.keys())));
+        }
+        return Future.join(requests).otherwiseEmpty().map(keys);
+    }
+
+    private Future<Introduction> introduce(String address, Node other, ClusterMap map) {
+        return Introduction.of(address, node)
+                .expecting(reply -> reply.report().nodeId().equals(other.id())
+                        && reply.report().clusterId().equals(map.clusterId()));
+    }
+
+    @Override
+    public Future<Optional<ClusterMap>> fence(ClusterMap map, NodeReport other, long generation) {
+        String address = other.endpoint().clusterAddress();
+        return transport
+                .request(address, FENCE, new Fence(map.clusterId(), generation))
+                .compose(fenced -> fenced.mapVersion() > map.version()
+                        ? transport.request(address, MAP, new Empty()).map(Optional::of)
+                        : Future.succeededFuture(Optional.empty()));
+    }
+
+    /** Has the reachable node with the lowest id recover the voters, so that concurrent takeovers found one group. */
+    Future<?> takeOver(ClusterMap map) {
+        return survey(map)
+                .map(replies -> replies.keySet().iterator().next().endpoint().clusterAddress())
+                .compose(first -> transport.request(first, TAKE_OVER, new Query(map.clusterId())));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.vedette.controller.sharding;
+
+import dev.vedette.controller.Transport.Topic;
+import dev.vedette.controller.agent.Store;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import dev.vedette.topology.local.ToVoter.FailoverMode;
+import io.vertx.core.Future;
+import java.util.List;
+
+/**
+ * CLUSTER FAILOVER. By default the replica has its master pause writes, catches up, and proposes its own promotion. FORCE
+ * skips the master. TAKEOVER also works without a majority, by founding new voters.
+ */
+final class ManualFailover {
+
+    record Pause(String clusterId, long epoch) {}
+
+    record Paused(long offset) {}
+
+    private static final Topic<Pause, Paused> PAUSE = new Topic<>("pause", Pause.class, Paused.class);
+
+    /** As in Redis, the master pauses for twice as long as the replica tries. */
+    private static final long TIMEOUT_MS = 5_000;
+
+    private static final long TAKEOVER_TIMEOUT_MS = 30_000;
+
+    /** TAKEOVER leaves this much time for an election before it replaces the voters. */
+    private static final long ELECTION_MS = 3_000;
+
+    private static final long CATCH_UP_CHECK_MS = 5;
+    private static final long RETRY_MS = 100;
+
+    private final LocalNode node;
+    private final ClusterMembers voters;
+    private long pausedEpoch;
+    private long attempts;
+
+    ManualFailover(LocalNode node, ClusterMembers voters) {
+        this.node = node;
+        this.voters = voters;
+        node.transport().serve(PAUSE, (request, host) -> pause(request));
+    }
+
+    private Future<Paused> pause(Pause request) {
+        NodeReport self = node.report();
+        if (!self.clusterId().equals(request.clusterId()) || self.leadingEpoch() != request.epoch()) {
+            return Future.failedFuture("it is not the master in epoch " + request.epoch());
+        }
+        node.platform().info("Manual failover requested by a replica; pausing writes.");
+        pausedEpoch = request.epoch();
+        return pauseWrites(2 * TIMEOUT_MS);
+    }
+
+    private Future<Paused> pauseWrites(long durationMs) {
+        Store store = node.agent().store();
+        return node.betweenScripts(() -> {
+            store.replication().pauseWrites(durationMs);
+            return Future.succeededFuture(new Paused(store.offset()));
+        });
+    }
+
+    /** Ends the pause once the master has been replaced, so that its waiting clients are redirected. */
+    void onMap() {
+        if (pausedEpoch != 0 && node.report().leadingEpoch() != pausedEpoch) {
+            pausedEpoch = 0;
+            var _ = pauseWrites(0);
+        }
+    }
+
+    /** Starts a failover to this replica, replacing one in progress. The outcome is logged. */
+    Future<String> start(FailoverMode mode) {
+        ClusterMap map = node.map();
+        NodeReport self = node.report();
+        Shard shard = map == null ? null : map.shardOf(self.nodeId());
+        if (map == null || shard == null || shard.ledBy(self.nodeId())) {
+            return Future.failedFuture("You should send CLUSTER FAILOVER to a replica");
+        }
+        if (mode != FailoverMode.DEFAULT
+                && shard.phase() == Shard.Phase.ENFORCED
+                && !shard.inSync().contains(self.copy())) {
+            node.platform().warn("Not promoting this replica by CLUSTER FAILOVER: it is not in the in-sync set");
+            return Future.failedFuture("This replica is not in the in-sync set and may lack confirmed writes."
+                    + " Choose another replica, or run CLUSTER RECOVER-SHARD if no in-sync copy is left");
+        }
+        Attempt attempt = new Attempt(mode, shard);
+        if (mode == FailoverMode.DEFAULT) {
+            node.platform().info("Manual failover user request accepted.");
+            node.transport()
+                    .request(
+                            map.masterOf(shard).endpoint().clusterAddress(),
+                            PAUSE,
+                            new Pause(map.clusterId(), shard.epoch()))
+                    .onSuccess(paused -> attempt.advance(paused.offset()))
+                    .onFailure(failure ->
+                            node.platform().warn("Manual failover timed out. The master: " + failure.getMessage()));
+        } else {
+            node.platform()
+                    .info(
+                            mode == FailoverMode.FORCE
+                                    ? "Forced failover user request accepted."
+                                    : "Taking over the master (user request).");
+            attempt.advance(0);
+        }
+        return Future.succeededFuture("OK");
+    }
+
+    private final class Attempt {
+
+        private final long number = ++attempts;
+        private final long startedMs = node.nowMs();
+        private final FailoverMode mode;
+        private final Shard before;
+        private Future<?> recovering = Future.succeededFuture();
+        private String obstacle = "This replica has not caught up";
+
+        Attempt(FailoverMode mode, Shard before) {
+            this.mode = mode;
+            this.before = before;
+        }
+
+        void advance(long masterOffset) {
+            ClusterMap map = node.map();
+            NodeReport self = node.report();
+            Shard shard = map == null ? null : map.shardOf(self.nodeId());
+            if (number != attempts || map == null || shard == null || shard.epoch() != before.epoch()) {
+                return;
+            }
+            long elapsedMs = node.nowMs() - startedMs;
+            if (elapsedMs > (mode == FailoverMode.TAKEOVER ? TAKEOVER_TIMEOUT_MS : TIMEOUT_MS)) {
+                node.platform().warn("Manual failover timed out. " + obstacle);
+                return;
+            }
+            boolean planned = mode == FailoverMode.DEFAULT;
+            if (self.loading()
+                    || (planned && (!node.agent().store().condition().linked() || self.offset() < masterOffset))) {
+                later(CATCH_UP_CHECK_MS, masterOffset);
+                return;
+            }
+            boolean guaranteed = shard.phase() == Shard.Phase.ENFORCED;
+            voters.propose(new MapChange.Promote(
+                            shard.id(),
+                            shard.version(),
+                            self.asLeader(),
+                            self.offset(),
+                            planned ? List.of() : List.of(shard.leader().copy()),
+                            !planned && !guaranteed))
+                    .onComplete(result -> {
+                        obstacle = String.valueOf(
+                                result.succeeded()
+                                        ? result.result().refusal()
+                                        : result.cause().getMessage());
+                        // With a write quorum, new voters could lose confirmed writes: that needs RECOVER-VOTERS.
+                        if (result.failed()
+                                && mode == FailoverMode.TAKEOVER
+                                && !map.writeQuorum().enabled()
+                                && elapsedMs > ELECTION_MS
+                                && recovering.isComplete()) {
+                            recovering = voters.takeOver(map);
+                        }
+                        later(RETRY_MS, masterOffset);
+                    });
+        }
+
+        private void later(long delayMs, long masterOffset) {
+            node.platform().after(delayMs, () -> advance(masterOffset));
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package dev.vedette.controller.sharding;
+
+import dev.vedette.controller.Identity;
+import dev.vedette.controller.Log;
+import dev.vedette.controller.Platform;
+import dev.vedette.controller.Transport;
+import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.voter.Controller;
+import dev.vedette.controller.voter.Mode;
+import dev.vedette.controller.voter.PromotionRules;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import dev.vedette.topology.local.ToVoter;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the {@link Controller} in a cluster-mode server, and executes the CLUSTER commands that involve other nodes. */
+public final class ShardedMode implements Mode {
+    private static final long SEARCH_MS = 1_000;
+
+    /** A node that no voter has polled for this long searches for them. */
+    private static final long UNPOLLED_MS = 2_000;
+
+    /** A voter whose node has been reset keeps voting for this long, so that its former cluster can replace it first. */
+    private static final long LINGER_MS = 10_000;
+
+    /** A follower delivers a map only to the nodes that still lack it after this time. */
+    private static final long FOLLOWER_DELAY_MS = 300;
+
+    /** The server's current configuration. */
+    public interface Settings {
+        long nodeTimeoutMs();
+
+        /** Returns {@code cluster-announce-ip}, or an empty string. */
+        String announcedHost();
+
+        /** Returns the client addresses of the servers in the Hazelcast cluster. */
+        List<String> discovered();
+    }
+
+    public final Controller controller;
+
+    private final LocalNode node;
+    private final Log log;
+    private final AddressBook addresses;
+    private final ClusterMembers members;
+    private final Admission admission;
+    private final ManualFailover failover;
+    private final FailureDetector detector;
+    private final Suspicions suspicions;
+    private Timing timing;
+    private @Nullable ClusterMap delivered;
+    private @Nullable ClusterMap nextDelivery;
+    private long nextDeliveryMs;
+    private long polledMs;
+    private long searchedMs;
+    private long memberSeenMs;
+
+    /** Serves the other nodes' requests. Open the log before passing any in. */
+    public ShardedMode(Platform process, Log log, Transport transport, ControlAgent agent, Settings settings) {
+        this.log = log;
+        timing = new Timing(settings.nodeTimeoutMs());
+        controller = new Controller(process, log, transport, this);
+        node = new LocalNode(controller.platform, agent, log, transport, settings);
+        addresses = new AddressBook(node);
+        members = new ClusterMembers(node, addresses, controller.nodes);
+        admission = new Admission(node, members);
+        failover = new ManualFailover(node, members);
+        detector = new FailureDetector(controller.nodes, addresses);
+        suspicions = new Suspicions(node, controller::schedule);
+        log.setAddress(node.address());
+        Introduction.serve(node);
+        transport.serve(Suspicions.TOPIC, (_, _) -> Future.succeededFuture(new Suspicions.View(detector.suspects())));
+        agent.onMap(_ -> process.after(0, failover::onMap));
+    }
+
+    /** Notes a poll by a voter that has a leader. */
+    public void votersReached() {
+        polledMs = node.nowMs();
+    }
+
+    /** Executes a command, and returns the text of its reply. */
+    public Future<String> execute(ToVoter command) {
+        ClusterMap map = node.isLone() ? null : node.map();
+        Shard shard = node.agent().state().shard();
+        return switch (command) {
+            case ToVoter.Meet meet ->
+                new Meeting(node, admission, addresses, meet.host() + ":" + meet.clusterPort()).start();
+            case ToVoter.Failover request -> failover.start(request.mode());
+            case ToVoter.Status _ -> members.status();
+            case ToVoter.Discover _ ->
+                Future.succeededFuture(node.settings().discovered().stream()
+                        .map(server -> server + "\n")
+                        .collect(Collectors.joining()));
+            case ToVoter.RecoverVoters recover when map != null -> members.commands.recoverVoters(map, recover.force());
+            case ToVoter.RaiseFeatureLevel _ when map != null -> members.commands.raiseFeatureLevel(map);
+            case ToVoter.RecoverShard recover ->
+                map != null && shard != null && shard.phase() == Shard.Phase.ENFORCED
+                        ? members.commands.recoverShard(map, shard, null, recover.force())
+                        : Future.failedFuture(
+                                "This shard has no write quorum. To change its master, use CLUSTER FAILOVER FORCE");
+            case ToVoter.RecoverVoters _, ToVoter.RaiseFeatureLevel _ ->
+                Future.failedFuture("This node has met no other node, so it needs no voters");
+        };
+    }
+
+    @Override
+    public Set<String> discover() {
+        long nowMs = node.nowMs();
+        ClusterMap own = node.map();
+        ClusterMap map = map();
+        log.setAddress(node.address());
+        polledMs = node.isLone() ? nowMs : polledMs;
+        if (own != null && !admission.isFounding() && nowMs - searchedMs >= SEARCH_MS) {
+            searchedMs = nowMs;
+            leaveIfOutdated(own, nowMs);
+            searchForVoters(own, nowMs - polledMs);
+        }
+        if (controller.isLeading() || nowMs >= nextDeliveryMs) {
+            delivered = controller.isLeading() ? map : nextDelivery;
+            nextDelivery = map;
+            nextDeliveryMs = nowMs + FOLLOWER_DELAY_MS;
+        }
+        timing = new Timing(
+                node.settings().nodeTimeoutMs(), map == null ? 1 : map.nodes().size());
+        return detector.update(map, timing, nowMs);
+    }
+
+    /** Leaves a group that a recovery has replaced, or whose cluster this node has left. */
+    private void leaveIfOutdated(ClusterMap own, long nowMs) {
+        Identity identity = log.identity();
+        boolean sameCluster = own.clusterId().equals(identity.clusterId());
+        if (identity.clusterId() == null || (sameCluster && identity.generation() >= own.generation())) {
+            memberSeenMs = nowMs;
+        } else if (sameCluster || nowMs - memberSeenMs > LINGER_MS) {
+            var _ = log.leave();
+        }
+    }
+
+    private void searchForVoters(ClusterMap own, long unpolledMs) {
+        if (unpolledMs < UNPOLLED_MS) {
+            return;
+        }
+        addresses.search(own, node.settings().discovered());
+        // The last node of a cluster has the only map, so it needs no operator to replace its voters.
+        boolean last = own.nodes().keySet().equals(Set.of(node.agent().nodeId()));
+        // A group of one needs no majority. It is only starting, as after the first MEET.
+        boolean starting = log.status().voters().equals(List.of(log.identity().voter()));
+        if (last && !starting && unpolledMs > 2 * UNPOLLED_MS) {
+            var _ = members.commands.recoverVoters(own, true);
+        }
+    }
+
+    @Override
+    public @Nullable ClusterMap map() {
+        return log.map();
+    }
+
+    /** A lone node learns of its admission from the first map that lists it. */
+    @Override
+    public @Nullable ClusterMap mapFor(NodeReport report) {
+        return delivered != null && delivered.nodes().containsKey(report.nodeId()) ? delivered : null;
+    }
+
+    @Override
+    public long pollMs() {
+        return timing.pollMs();
+    }
+
+    @Override
+    public List<MapChange> verdicts(ClusterMap map, List<PromotionRules> shards) {
+        if (!controller.isLeading()) {
+            return new FailureRules(map, Map.of(), controller::ageMs, timing).forBlockedMasters(shards);
+        }
+        Map<String, Health> suspects = new HashMap<>(detector.suspects());
+        suspects.keySet()
+                .removeIf(id -> Objects.requireNonNull(map.nodes().get(id)).failed());
+        Map<String, Health> agreed = suspicions.confirm(suspects, log.status(), node.nowMs());
+        return new FailureRules(map, agreed, controller::ageMs, timing).changes(shards);
+    }
+
+    @Override
+    public @Nullable VoterChange nextVoters(ClusterMap map, Set<String> skipped) {
+        Set<String> eligible = new HashSet<>();
+        controller.nodes.forEachResponsive((link, report) -> {
+            if (report.clusterId().equals(map.clusterId()) && !skipped.contains(link.address)) {
+                eligible.add(report.nodeId());
+            }
+        });
+        return VoterRules.next(map, log.status(), eligible, timing);
+    }
+}

@@ -1,0 +1,157 @@
+package dev.vedette.controller.voter;
+
+import dev.vedette.controller.Log;
+import dev.vedette.controller.Platform;
+import dev.vedette.controller.Transport;
+import dev.vedette.controller.VoterStatus;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A voter's loop. It polls the nodes, relays their proposals and delivers maps. On the leader it also repairs shards and maintains the voters.
+ *
+ * <p>Every input schedules an update, which compares the current facts with the rules and starts whatever is missing. So a lost message or
+ * a failed step is simply repeated, and no queue can grow.
+ */
+public final class Controller {
+    private static final long TICK_MS = 50;
+    private static final long IDLE_TICK_MS = 500;
+
+    /** The process's platform, with a time that leaves out its pauses. */
+    public final Platform platform;
+
+    public final Log log;
+    public final NodeLinks nodes;
+
+    private final Mode mode;
+    private final ProposalRelay relay = new ProposalRelay();
+    private final VoterKeeper voters;
+    private final DiskWatch disk;
+    private final EventLog events;
+    private final Map<String, ShardAge> ages = new HashMap<>();
+    private Runnable cancelTick = () -> {};
+    private boolean scheduled;
+    private boolean closed;
+
+    private record ShardAge(long version, long sinceMs) {}
+
+    /** Creates a controller that starts with the first {@link #schedule}. */
+    public Controller(Platform process, Log log, Transport transport, Mode mode) {
+        this.platform = process.withoutPauses(IDLE_TICK_MS);
+        this.log = log;
+        this.mode = mode;
+        nodes = new NodeLinks(this, transport, mode);
+        voters = new VoterKeeper(platform, log, mode);
+        disk = new DiskWatch(platform, log);
+        events = new EventLog(platform);
+    }
+
+    /** Runs an update in the next iteration of the event loop. */
+    public void schedule() {
+        if (!scheduled) {
+            scheduled = true;
+            platform.after(0, () -> {
+                scheduled = false;
+                update();
+            });
+        }
+    }
+
+    private void update() {
+        if (closed) {
+            return;
+        }
+        cancelTick.run();
+        cancelTick = platform.clock().after(nodes.isEmpty() ? IDLE_TICK_MS : TICK_MS, this::update);
+        nodes.watch(mode.discover());
+        disk.check();
+        events.statusSeen(log.status());
+        ClusterMap map = mode.map();
+        if (map != null && events.mapSeen(map, isLeading())) {
+            ages.keySet().retainAll(map.shards().keySet());
+            map.shards().values().forEach(this::ageMs);
+        }
+        if (map != null && hasMajority()) {
+            decide(map);
+        }
+    }
+
+    private void decide(ClusterMap map) {
+        List<MapChange> wanted = new ArrayList<>();
+        List<NodeReport> reports = nodes.reports();
+        List<PromotionRules> shards = PromotionRules.ofShards(map, reports);
+        if (isLeading()) {
+            shards.forEach(shard -> repair(shard).ifPresent(wanted::add));
+            voters.review(map);
+        }
+        wanted.addAll(mode.verdicts(map, shards));
+        for (NodeReport report : reports) {
+            if (report.clusterId().equals(map.clusterId()) && report.featureLevel() >= map.featureLevel()) {
+                wanted.addAll(report.proposals());
+            }
+        }
+        relay.due(wanted, map, isLeading(), platform.nowMs()).forEach(log::propose);
+    }
+
+    /** Returns the change that gives a shard without a master a copy that can be promoted. */
+    private Optional<MapChange> repair(PromotionRules rules) {
+        if (rules.isLed()) {
+            events.note(rules.shard(), "");
+            return Optional.empty();
+        }
+        MapChange confirmation = rules.confirmation();
+        NodeReport best = confirmation == null ? RecoveryRules.automaticChoice(rules) : null;
+        if (best != null) {
+            events.note(
+                    rules.shard(),
+                    "No in-sync copy is left, and write-quorum-auto-recover is on. Promoting "
+                            + RecoveryRules.describe(rules, best));
+            return Optional.of(rules.promotion(best, false, true));
+        }
+        String objections = confirmation == null ? rules.objections() : "";
+        events.note(rules.shard(), objections.isEmpty() ? "" : "Not promoting: " + objections);
+        return Optional.ofNullable(confirmation);
+    }
+
+    /** Returns for how long this voter has known the shard's current version. */
+    public long ageMs(Shard shard) {
+        ShardAge fresh = new ShardAge(shard.version(), platform.nowMs());
+        return fresh.sinceMs
+                - ages.merge(shard.id(), fresh, (old, _) -> old.version == fresh.version ? old : fresh).sinceMs;
+    }
+
+    /** Returns true if this process belongs to the Raft group of the map in force. */
+    public boolean votes() {
+        ClusterMap map = mode.map();
+        ClusterMap own = log.map();
+        return map != null
+                && own != null
+                && map.clusterId().equals(own.clusterId())
+                && own.generation() >= map.generation();
+    }
+
+    public boolean isLeading() {
+        return log.status().role() == VoterStatus.Role.LEADER && votes();
+    }
+
+    public boolean hasMajority() {
+        return log.status().leader() != null && votes();
+    }
+
+    /** Stops polling and voting. All files stay. */
+    public Future<Void> close() {
+        closed = true;
+        cancelTick.run();
+        nodes.watch(Set.of());
+        return disk.probe().compose(_ -> log.close());
+    }
+}

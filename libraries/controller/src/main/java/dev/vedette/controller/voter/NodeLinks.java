@@ -1,0 +1,211 @@
+package dev.vedette.controller.voter;
+
+import dev.vedette.controller.Platform;
+import dev.vedette.controller.Transport;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.NodeReport;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A voter's links to the data nodes, by address. Each long-polls its node's report and delivers maps. */
+public final class NodeLinks {
+    private static final long RECONNECT_MS = 100;
+    private static final long REPEAT_PUT_MS = 250;
+
+    /** The retry interval for a node that replies with an error, as Redis does. */
+    private static final long REFUSED_RETRY_MS = 1000;
+
+    /** How late a reply may be before the node's last report is no longer used. */
+    private static final long LATE_MS = 1000;
+
+    private static final int KEPT_MAPS = 64;
+
+    private final Controller controller;
+    private final Transport transport;
+    private final Mode mode;
+    private final Map<String, Link> links = new LinkedHashMap<>();
+
+    /** The last maps of a cluster by version, as bases for deltas. */
+    private final TreeMap<Long, ClusterMap> history = new TreeMap<>();
+
+    NodeLinks(Controller controller, Transport transport, Mode mode) {
+        this.controller = controller;
+        this.transport = transport;
+        this.mode = mode;
+    }
+
+    /** Polls exactly these addresses, and sends each node the map that it lacks. */
+    void watch(Set<String> addresses) {
+        ClusterMap map = mode.map();
+        if (map == null) {
+            history.clear();
+        } else if (map.sharded() && history.put(map.version(), map) == null && history.size() > KEPT_MAPS) {
+            history.pollFirstEntry();
+        }
+        for (Link link : List.copyOf(links.values())) {
+            if (addresses.contains(link.address)) {
+                link.deliver();
+            } else {
+                links.remove(link.address);
+                link.closed = true;
+                link.channel.close();
+            }
+        }
+        for (String address : addresses) {
+            if (!links.containsKey(address)) {
+                links.computeIfAbsent(address, Link::new).poll();
+            }
+        }
+    }
+
+    boolean isEmpty() {
+        return links.isEmpty();
+    }
+
+    public @Nullable Link link(@Nullable String address) {
+        return links.get(address);
+    }
+
+    /** Returns the report from an address, or null unless that node is responsive. */
+    public @Nullable NodeReport report(@Nullable String address) {
+        Link link = links.get(address);
+        return link == null ? null : link.report();
+    }
+
+    /** Returns one report for each responsive process, even if it is polled at two addresses. */
+    public List<NodeReport> reports() {
+        Map<String, NodeReport> byStart = new LinkedHashMap<>();
+        forEachResponsive((_, report) -> byStart.put(report.startId(), report));
+        return List.copyOf(byStart.values());
+    }
+
+    public void forEachResponsive(BiConsumer<Link, NodeReport> action) {
+        for (Link link : links.values()) {
+            NodeReport report = link.report();
+            if (report != null) {
+                action.accept(link, report);
+            }
+        }
+    }
+
+    /** The link to one address. */
+    public final class Link {
+        public final String address;
+        public final Transport.NodeChannel channel;
+
+        private final Platform platform = controller.platform;
+        private @Nullable NodeReport last;
+        private @Nullable Throwable pollFailure;
+        private @Nullable String refusal;
+        private long repliedMs;
+        private boolean putting;
+        private boolean closed;
+
+        private Link(String address) {
+            this.address = address;
+            this.channel = transport.connect(address);
+        }
+
+        /** Returns the newest report, or null if the last poll failed or is overdue. */
+        public @Nullable NodeReport report() {
+            return platform.nowMs() - repliedMs > mode.pollMs() + Math.min(LATE_MS, 2 * mode.pollMs()) ? null : last;
+        }
+
+        public long repliedMs() {
+            return repliedMs;
+        }
+
+        /** Returns true if no process listens at the address. */
+        public boolean isPortClosed() {
+            return pollFailure != null
+                    && String.valueOf(pollFailure.getMessage()).contains("Connection refused");
+        }
+
+        /** Returns why the node accepts no poll or no map, or null. */
+        public @Nullable String refusal() {
+            return refusal;
+        }
+
+        private void refused(@Nullable String reason) {
+            ClusterMap map = mode.map();
+            // A replication group may include Redis replicas, which refuse every poll.
+            if (reason != null && !reason.equals(refusal) && map != null && (map.sharded() || last != null)) {
+                platform.warn("The node at " + address + " refuses this voter: " + reason);
+            }
+            refusal = reason;
+        }
+
+        private void poll() {
+            if (closed) {
+                return;
+            }
+            long sequence = last == null ? -1 : last.sequence();
+            channel.poll(sequence, mode.pollMs(), controller.hasMajority()).onComplete(result -> {
+                if (result.succeeded()) {
+                    refusal = pollFailure == null ? refusal : null;
+                    received(result.result());
+                    poll();
+                } else {
+                    last = null;
+                    refused(result.cause() instanceof Transport.Refused refused ? refused.getMessage() : null);
+                    platform.after(refusal == null ? RECONNECT_MS : REFUSED_RETRY_MS, this::poll);
+                }
+                pollFailure = result.cause();
+            });
+        }
+
+        private void received(NodeReport fresh) {
+            // Replies to a poll and to a delivery can overtake each other.
+            long order =
+                    last == null || !last.startId().equals(fresh.startId()) ? 1 : fresh.sequence() - last.sequence();
+            if (last == null || order > 0 || (order == 0 && fresh.mapVersion() >= last.mapVersion())) {
+                last = fresh;
+            }
+            repliedMs = platform.nowMs();
+            if (order > 0) {
+                controller.schedule();
+            }
+        }
+
+        private void deliver() {
+            NodeReport report = last;
+            ClusterMap map = closed || putting || report == null ? null : mode.mapFor(report);
+            if (report == null || map == null) {
+                return;
+            }
+            if (report.featureLevel() < map.featureLevel()) {
+                refused(RecoveryRules.tooOld(address, map.featureLevel()));
+            } else if (has(report, map)) {
+                refusal = null;
+            } else {
+                put(map, report);
+            }
+        }
+
+        private void put(ClusterMap map, NodeReport report) {
+            putting = true;
+            ClusterMap base = history.get(report.mapVersion());
+            boolean usable = base != null
+                    && base.clusterId().equals(report.clusterId())
+                    && base.clusterId().equals(map.clusterId());
+            channel.put(map, usable ? base : null).onSuccess(this::received).onComplete(result -> {
+                refused(result.cause() instanceof Transport.Refused refused ? refused.getMessage() : null);
+                long delayMs = result.succeeded() && has(result.result(), map) ? 0 : REPEAT_PUT_MS;
+                platform.after(refusal == null ? delayMs : REFUSED_RETRY_MS, () -> {
+                    putting = false;
+                    deliver();
+                });
+            });
+        }
+
+        private static boolean has(NodeReport report, ClusterMap map) {
+            return report.clusterId().equals(map.clusterId())
+                    && (report.mapVersion() >= map.version() || report.fence() > map.generation());
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.vedette.controller.voter;
+
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Node;
+import dev.vedette.topology.NodeReport;
+import dev.vedette.topology.Shard;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Whether a shard needs an operator, and the preconditions of the recovery commands. Each text names the cause and the remedy. */
+public final class RecoveryRules {
+    private RecoveryRules() {}
+
+    public static String tooOld(Object member, int level) {
+        return member + " does not support feature level " + level + "; upgrade it first";
+    }
+
+    /**
+     * Returns why the shard cannot commit writes now, or null if it can.
+     *
+     * @param recoverShard the command to recommend if no copy can be promoted
+     */
+    public static @Nullable String obstacle(PromotionRules rules, String recoverShard) {
+        Shard shard = rules.shard();
+        NodeReport master = rules.master();
+        String name = "The master " + rules.map().masterOf(shard).endpoint();
+        if (master == null || !rules.isLed()) {
+            if (healsItself(rules)) {
+                return name + " is unreachable or has restarted. Writes resume after the next promotion";
+            }
+            String objections = rules.objections();
+            return "No in-sync copy is available" + (objections.isEmpty() ? "" : " (" + objections + ")")
+                    + ". Start one of the in-sync servers. If their data is lost, use " + recoverShard;
+        }
+        if (master.diskFailing()) {
+            return name + " cannot save its data. Check its disk's free space and permissions";
+        }
+        if (master.leadingEpoch() < shard.epoch()) {
+            return name + " has not taken its role yet. Check its log";
+        }
+        long copies = shard.inSync().stream().filter(rules::isReachable).count();
+        if (copies < shard.minInSync() && shard.phase() != Shard.Phase.ACTIVATING) {
+            return name + " needs " + shard.minInSync() + " in-sync copies, and has " + copies
+                    + ". Start a replica, or wait for it to finish synchronizing";
+        }
+        return master.blockedMs() > 0
+                ? name + " cannot commit writes. See quorum_blocked_advice in its INFO replication"
+                : null;
+    }
+
+    private static boolean healsItself(PromotionRules rules) {
+        boolean inherits = rules.reports().stream()
+                .flatMap(report -> report.proposals().stream())
+                .anyMatch(MapChange.ReplaceCopy.class::isInstance);
+        return inherits || !rules.candidates().isEmpty() || rules.resumption() != null || rules.confirmation() != null;
+    }
+
+    /**
+     * Returns why a new group must not start from the fenced nodes' newest map, or null.
+     *
+     * <p>The master knows the in-sync set that it commits with. If fewer nodes are missing than the smallest in-sync set has members, every other set
+     * that the lost group could have committed, or can still commit, contains a fenced node. A master that has restarted may have lost its newest
+     * map, so then no node may be missing.
+     */
+    static @Nullable String againstRefounding(ClusterMap newest, Collection<NodeReport> fenced) {
+        for (PromotionRules rules : PromotionRules.ofShards(newest, fenced)) {
+            List<Node> missing = members(rules)
+                    .filter(node -> rules.reportOf(node.id()) == null)
+                    .toList();
+            if (missing.size() >= (rules.isLed() ? rules.shard().minInSync() : 1)) {
+                return "These servers did not respond and may have a newer map: " + addresses(missing)
+                        + ". Start them, or make sure that they stay stopped and add FORCE, which can lose confirmed writes";
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Returns why the shard must not be restarted from a copy that may lack confirmed writes, or null.
+     *
+     * @param chosen true if the operator has named the server
+     */
+    static @Nullable String againstForcedPromotion(PromotionRules rules, boolean force, boolean chosen) {
+        if (force ? !chosen && obstacle(rules, "") == null : rules.isLed() || healsItself(rules)) {
+            return "An in-sync copy is available, so no recovery is needed. To change the master, use "
+                    + (rules.map().sharded() ? "CLUSTER" : "SENTINEL") + " FAILOVER";
+        }
+        for (NodeReport report : rules.reports()) {
+            // Otherwise the first server to register would be promoted, even if it is empty.
+            if (rules.map().nodes().containsKey(report.nodeId()) && !report.loading() && !rules.isRegistered(report)) {
+                return "The server at " + report.endpoint() + " has just started. Repeat the command in a moment";
+            }
+        }
+        List<Node> missing = members(rules)
+                .filter(node -> rules.reportOf(node.id()) == null)
+                .filter(node ->
+                        rules.reports().stream().map(NodeReport::endpoint).noneMatch(node.endpoint()::sameAddress))
+                .toList();
+        if (!force && !missing.isEmpty()) {
+            return "These servers are unreachable, and may have more data: " + addresses(missing)
+                    + ". Start them and wait, or add FORCE to continue without them";
+        }
+        return !force && rules.reports().stream().anyMatch(NodeReport::loading)
+                ? "A server is still loading its data. Wait for it, or add FORCE to continue without it"
+                : null;
+    }
+
+    /** Returns an in-sync copy, or else the one with the highest offset among the nodes that have keys. */
+    static @Nullable NodeReport bestCopy(PromotionRules rules, ToLongFunction<NodeReport> keys) {
+        return rules.reports().stream()
+                .filter(report -> rules.isRegistered(report) && !report.loading())
+                .max(Comparator.comparing(rules::isComplete)
+                        .thenComparing(report -> keys.applyAsLong(report) > 0)
+                        .thenComparingLong(NodeReport::offset)
+                        .thenComparingLong(keys)
+                        .thenComparing(report -> rules.shard().ledBy(report.nodeId())))
+                .orElse(null);
+    }
+
+    /** Returns the copy that {@code write-quorum-auto-recover} promotes, once all servers are back and allow it, or null. */
+    static @Nullable NodeReport automaticChoice(PromotionRules rules) {
+        boolean allowed = rules.hasNoCopy()
+                && rules.reports().stream().allMatch(report -> report.autoRecover() && rules.isRegistered(report));
+        return allowed && againstForcedPromotion(rules, false, false) == null
+                ? bestCopy(rules, NodeReport::keys)
+                : null;
+    }
+
+    /** Describes a forced promotion, and what it may lose. */
+    static String describe(PromotionRules rules, NodeReport chosen) {
+        String others = rules.reports().stream()
+                .filter(report -> !report.equals(chosen))
+                .map(report -> "; " + report.endpoint() + " was at offset " + report.offset())
+                .collect(Collectors.joining());
+        return chosen.endpoint() + " at offset " + chosen.offset()
+                + ". Confirmed writes may be missing: any after that offset, up to the end of epoch "
+                + rules.shard().epoch() + others;
+    }
+
+    private static Stream<Node> members(PromotionRules rules) {
+        return rules.map().nodes().values().stream()
+                .filter(node -> node.shardId().equals(rules.shard().id()));
+    }
+
+    private static String addresses(List<Node> nodes) {
+        return nodes.stream().map(node -> node.endpoint().toString()).sorted().collect(Collectors.joining(", "));
+    }
+}

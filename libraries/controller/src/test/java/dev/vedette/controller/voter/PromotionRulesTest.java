@@ -1,0 +1,197 @@
+package dev.vedette.controller.voter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.controller.group.Groups;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.WriteQuorum;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests {@link PromotionRules}, and the {@link RecoveryRules} that build on them. */
+class PromotionRulesTest {
+
+    private final Groups.Report m = new Groups.Report("m");
+    private final Groups.Report p = new Groups.Report("p");
+    private final Groups.Report q = new Groups.Report("q");
+    private ClusterMap map = Groups.enforced("a", 1);
+
+    PromotionRulesTest() {
+        m.leadingEpoch = 1;
+        for (Groups.Report node : List.of(m, p, q)) {
+            node.clusterId = "a";
+            node.mapVersion = 100;
+        }
+    }
+
+    private PromotionRules rules(Groups.Report... reachable) {
+        return new PromotionRules(
+                map,
+                map.onlyShard(),
+                Stream.of(reachable).map(Groups.Report::build).toList());
+    }
+
+    private @Nullable String fault(Groups.Report... reachable) {
+        return rules(reachable).fault(m.build(), 5000, 1000);
+    }
+
+    private void restart(Groups.Report node, String copyId) {
+        node.startId = "again";
+        node.copyId = copyId;
+        node.leadingEpoch = 0;
+        map = Groups.apply(map, new MapChange.Register(node.nodeId, "again", "start", Groups.endpoint(node.at)));
+    }
+
+    @Test
+    void onlyACurrentInSyncCopyIsPromotable() {
+        assertTrue(rules(p).candidates().contains(p.build()));
+        restart(p, "new");
+        assertFalse(rules(p).candidates().contains(p.build()));
+        map = Groups.inSync(map, "m", "p");
+        assertFalse(rules(q).candidates().contains(q.build()));
+    }
+
+    @Test
+    void aPromotionDropsTheOldMasterOnlyIfItIsDown() {
+        assertEquals(
+                List.of(p.build().copy(), q.build().copy()),
+                Groups.apply(map, rules(m, p, q).promotion(p.build(), true, false))
+                        .onlyShard()
+                        .inSync());
+        assertEquals(
+                List.of(), rules(m, p, q).promotion(p.build(), false, false).unavailable());
+    }
+
+    @Test
+    void aMasterThatLostItsCopyOrItsDiskIsDown() {
+        assertNull(fault(m, p, q));
+        restart(m, "new");
+        assertNotNull(fault(m, p, q));
+        assertNull(rules(m, p, q).resumption());
+        m.nodeId = "empty";
+        assertNotNull(fault(m, p, q));
+    }
+
+    @Test
+    void aMasterThatKeptItsCopyResumesUnlessAReplicaIsAhead() {
+        restart(m, "copy");
+        assertNull(fault(m, p, q));
+        MapChange resumption = Objects.requireNonNull(rules(m, p, q).resumption());
+        assertEquals(
+                m.build().asLeader(), Groups.apply(map, resumption).onlyShard().leader());
+        p.offset++;
+        assertNull(rules(m, p, q).resumption());
+        assertNotNull(fault(m, p, q));
+    }
+
+    @Test
+    void aBlockedMasterIsDownOnlyIfTheOthersCouldCommit() {
+        m.blockedMs = 1000;
+        assertNull(fault(m, p, q));
+        m.blockedMs = 1001;
+        assertEquals("cannot commit writes", fault(m, p, q));
+        assertNull(fault(m, p));
+    }
+
+    @Test
+    void aMasterThatWaitsForItsFirstReplicasIsNotDown() {
+        map = ClusterMap.ofGroup("a", WriteQuorum.MAJORITY, Groups.leader("m"), Groups.endpoint("m"), false, 3, 1);
+        for (String replica : List.of("p", "q")) {
+            map = Groups.apply(map, new MapChange.Register(replica, "start", "", Groups.endpoint(replica)));
+        }
+        m.blockedMs = 5000;
+        assertNull(fault(m, p, q));
+    }
+
+    @Test
+    void aMasterThatNeverTakesItsRoleIsDown() {
+        m.leadingEpoch = 0;
+        assertNull(rules(m, p, q).fault(m.build(), 10, 1000));
+        assertEquals("cannot commit writes", fault(m, p, q));
+    }
+
+    @Test
+    void refoundingNeedsTheMasterAndANodeOfEveryPossibleSet() {
+        assertNull(RecoveryRules.againstRefounding(map, rules(m, p).reports()));
+        assertNotNull(RecoveryRules.againstRefounding(map, rules(p, q).reports()));
+        assertNotNull(RecoveryRules.againstRefounding(map, rules(m).reports()));
+    }
+
+    @Test
+    void recoveryBesideAnInSyncCopyNeedsForceAndPrefersIt() {
+        restart(m, "new");
+        restart(p, "new");
+        assertNotNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), false, false));
+        assertNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), true, false));
+        p.offset = 900;
+        assertEquals(q.build(), RecoveryRules.bestCopy(rules(m, p, q), report -> 1));
+        assertTrue(String.valueOf(RecoveryRules.againstForcedPromotion(rules(m, p), false, false))
+                .contains("q:6379"));
+        assertNull(RecoveryRules.againstForcedPromotion(rules(m, p), true, false));
+        restart(q, "new");
+        assertNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), false, false));
+    }
+
+    @Test
+    void recoveryWaitsForEveryRunningServerToRegister() {
+        restart(m, "new");
+        restart(p, "new");
+        q.startId = "again";
+        q.copyId = "new";
+        assertNotNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), true, false));
+    }
+
+    @Test
+    void recoveryWithoutAServerOutsideTheSetNeedsForceToo() {
+        map = Groups.inSync(map, "m", "p");
+        restart(m, "new");
+        restart(p, "new");
+        assertNotNull(RecoveryRules.againstForcedPromotion(rules(m, p), false, false));
+    }
+
+    @Test
+    void theBestCopyHasKeysAndThenTheHighestOffset() {
+        m.offset = 900;
+        q.offset = 200;
+        assertEquals(
+                q.build(),
+                RecoveryRules.bestCopy(rules(m, p, q), report -> report.nodeId().equals("m") ? 0 : 5));
+    }
+
+    @Test
+    void aHealthyShardIsRecoveredOnlyToANamedServerWithForce() {
+        assertNotNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), true, false));
+        assertNotNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), false, true));
+        assertNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), true, true));
+    }
+
+    @Test
+    void aFailingDiskDecidesOnlyBetweenEqualOffsets() {
+        p.diskFailing = true;
+        assertEquals(List.of(q.build(), p.build()), rules(p, q).candidates());
+        p.offset++;
+        assertEquals(List.of(p.build(), q.build()), rules(p, q).candidates());
+    }
+
+    @Test
+    void aReportFromBeforeTheRegistrationDoesNotCount() {
+        restart(p, "copy");
+        p.mapVersion = map.version() - 1;
+        assertEquals("p:6379 has not registered since it started", rules(p).objections());
+    }
+
+    @Test
+    void afterTheMastersRestartRefoundingNeedsEveryNode() {
+        restart(m, "copy");
+        assertNotNull(RecoveryRules.againstRefounding(map, rules(m, p).reports()));
+        assertNull(RecoveryRules.againstRefounding(map, rules(m, p, q).reports()));
+    }
+}

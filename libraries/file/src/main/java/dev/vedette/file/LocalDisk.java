@@ -1,0 +1,77 @@
+package dev.vedette.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The file system as a {@link Disk}. Background tasks run on {@code workers}, and their callbacks on {@code loop}. */
+public record LocalDisk(Executor workers, Executor loop) implements Disk {
+    @Override
+    public @Nullable String read(Path file) throws IOException {
+        return Files.exists(file) ? new String(new ConfigurationFile(file).read(), UTF_8) : null;
+    }
+
+    @Override
+    public void write(Path file, String text) throws IOException {
+        Files.writeString(file, text);
+        Fsync.path(file);
+        Fsync.parentOf(file);
+    }
+
+    @Override
+    public void replace(Path file, String text) throws IOException {
+        new ConfigurationFile(file).write(text.getBytes(UTF_8));
+    }
+
+    @Override
+    public void delete(Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            Fsync.parentOf(file);
+        }
+    }
+
+    @Override
+    public void createDirectories(Path directory) throws IOException {
+        Path parent = directory.toAbsolutePath().getParent();
+        if (parent != null && !Files.isDirectory(directory)) {
+            createDirectories(parent);
+            Files.createDirectories(directory);
+            Fsync.path(parent);
+        }
+    }
+
+    @Override
+    public String inode(Path file) {
+        try {
+            return String.valueOf(Files.getAttribute(file, "unix:ino"));
+        } catch (IOException | UnsupportedOperationException none) {
+            return "";
+        }
+    }
+
+    @Override
+    public String bootId() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+        } catch (IOException notLinux) {
+            return "";
+        }
+    }
+
+    @Override
+    public void inBackground(Task task, Consumer<@Nullable String> done) {
+        workers.execute(() -> {
+            try {
+                task.run();
+                loop.execute(() -> done.accept(null));
+            } catch (IOException e) {
+                loop.execute(() -> done.accept(ConfigurationFile.reason(e)));
+            }
+        });
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vedette.sentinel.control;
-
-import org.jspecify.annotations.NullMarked;

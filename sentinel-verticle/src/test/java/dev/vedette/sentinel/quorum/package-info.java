@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vedette.sentinel.quorum;
-
-import org.jspecify.annotations.NullMarked;
