@@ -1,0 +1,85 @@
+package dev.vedette.controller.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullUnmarked;
+import org.junit.jupiter.api.Test;
+
+/** {@code make sim-controller} runs 10,000 seeds, and {@code make sim-controller SEED=42} prints the transcript of one. */
+@NullUnmarked
+class ControllerSimulationTest {
+    private static final int SEEDS = Integer.getInteger("vedette.controller.seeds", 300);
+
+    private record Result(
+            long replies, long promotions, long migrations, boolean lossless, boolean unaided, String failure) {}
+
+    private static Result run(long seed, boolean print) {
+        Simulation simulation = new Simulation(seed);
+        String failure = null;
+        try {
+            simulation.run();
+        } catch (AssertionError | RuntimeException failed) {
+            failure = "seed " + seed + ": " + failed + " at " + failed.getStackTrace()[0];
+        }
+        if (print) {
+            simulation.world.transcript.forEach(System.out::println);
+        }
+        Ledger ledger = simulation.world.ledger;
+        return new Result(
+                ledger.replies,
+                ledger.promotions,
+                ledger.migrations,
+                !ledger.lossAnnounced,
+                simulation.remedies == 0,
+                failure);
+    }
+
+    @Test
+    void noAcknowledgedWriteIsLostAndWritesResume() {
+        Long only = Long.getLong("vedette.sim.seed");
+        if (only != null) {
+            assertNull(run(only, true).failure);
+            return;
+        }
+        List<Result> results = LongStream.range(0, SEEDS)
+                .parallel()
+                .mapToObj(seed -> run(seed, false))
+                .toList();
+        long replies = results.stream().mapToLong(Result::replies).sum();
+        long promotions = results.stream().mapToLong(Result::promotions).sum();
+        long migrations = results.stream().mapToLong(Result::migrations).sum();
+        long lossless = results.stream().filter(Result::lossless).count();
+        long unaided = results.stream().filter(Result::unaided).count();
+        String totals =
+                "%d seeds: %d checked replies, %d promotions, %d migrations; %d without a lossy command, %d resumed unaided"
+                        .formatted(SEEDS, replies, promotions, migrations, lossless, unaided);
+        System.out.println(totals);
+        assertEquals(
+                "",
+                results.stream()
+                        .map(Result::failure)
+                        .filter(Objects::nonNull)
+                        .limit(20)
+                        .collect(Collectors.joining("\n")));
+        // A simulation in which nothing happens would satisfy every invariant.
+        assertTrue(replies > 30L * SEEDS && promotions > SEEDS && migrations > SEEDS / 20, totals);
+        assertTrue(lossless > 0.7 * SEEDS && unaided > 0.7 * SEEDS && unaided < SEEDS, totals);
+    }
+
+    @Test
+    void aSeedReplaysExactly() {
+        for (long seed = 0; seed < 10; seed++) {
+            Simulation first = new Simulation(seed);
+            Simulation second = new Simulation(seed);
+            first.run();
+            second.run();
+            assertEquals(first.world.transcript, second.world.transcript);
+        }
+    }
+}

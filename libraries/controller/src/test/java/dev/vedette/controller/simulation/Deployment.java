@@ -1,0 +1,112 @@
+package dev.vedette.controller.simulation;
+
+import dev.vedette.topology.Shard;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.NullUnmarked;
+
+/** The machines of one mode, its clients, and the commands that an operator has. */
+@NullUnmarked
+abstract class Deployment {
+    final World world;
+    final Setup setup;
+    final List<Machine> servers = new ArrayList<>();
+
+    Deployment(World world, Setup setup) {
+        this.world = world;
+        this.setup = setup;
+    }
+
+    /** Starts and joins all machines. */
+    abstract void create();
+
+    /** Starts the parts of a server other than its store. */
+    abstract void startServer(SimulatedProcess process);
+
+    /** Runs a random command that is specific to the mode, without waiting for it. */
+    abstract void anyCommand();
+
+    /** Returns the advice of each member that knows this slot's state. An empty text means {@code ok}. */
+    abstract List<String> advice(int slot);
+
+    abstract Future<String> recoverShard(int slot, boolean force);
+
+    abstract Future<String> recoverVoters(boolean force);
+
+    abstract void addReplica(int slot);
+
+    Machine newServer() {
+        Machine server = new Machine(world, process -> {
+            process.store = new SimulatedStore(process, setup);
+            startServer(process);
+        });
+        servers.add(server);
+        return server;
+    }
+
+    /** Sends commands to every server, so that a replaced master keeps its clients. */
+    void runClients() {
+        world.after(world.random.nextInt(20, 300), this::runClients);
+        int slot = world.random.nextInt(History.SLOTS / 2);
+        for (Machine server : servers) {
+            if (server.isRunning()) {
+                server.store().serve(slot, world.chance(70));
+                server.store().serve(slot + History.SLOTS / 2, world.chance(70));
+            }
+        }
+        world.ledger.checkCopies();
+    }
+
+    /** Returns a slot that has confirmed no command since that time, or -1. */
+    int blockedSlot(long sinceMs) {
+        for (int slot = 0; slot < History.SLOTS; slot++) {
+            if (!world.ledger.writtenSince(slot, sinceMs)) {
+                return slot;
+            }
+        }
+        return -1;
+    }
+
+    void requireWrites(String when) {
+        long sinceMs = world.nowMs;
+        world.require("writes resume " + when, () -> blockedSlot(sinceMs) < 0);
+    }
+
+    boolean isInSync(Machine server) {
+        Shard shard = world.ledger.map == null
+                ? null
+                : world.ledger.map.shardOf(server.agent().nodeId());
+        return shard != null
+                && shard.phase() == Shard.Phase.ENFORCED
+                && shard.inSync().contains(server.agent().state().self().copy())
+                && server.agent().state().inSync();
+    }
+
+    void requireAllInSync() {
+        world.require("all servers are in sync", () -> servers.stream().allMatch(this::isInSync));
+    }
+
+    Machine master(int slot) {
+        return world.at(
+                world.ledger.map.masterOf(world.ledger.owner(slot)).endpoint().toString());
+    }
+
+    List<Machine> replicas(int slot) {
+        return world.ledger.map.replicasOf(world.ledger.owner(slot)).stream()
+                .map(node -> world.at(node.endpoint().toString()))
+                .toList();
+    }
+
+    /** Sends a command to one of the machines that are running. */
+    Future<String> send(List<Machine> machines, String name, Function<SimulatedProcess, Future<String>> command) {
+        List<Machine> running = machines.stream().filter(Machine::isRunning).toList();
+        if (running.isEmpty()) {
+            return Future.failedFuture("no such process is running");
+        }
+        Machine target = world.any(running);
+        world.log("operator on " + target + ": " + name);
+        return command.apply(target.process);
+    }
+}

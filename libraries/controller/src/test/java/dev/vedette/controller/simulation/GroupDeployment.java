@@ -1,0 +1,157 @@
+package dev.vedette.controller.simulation;
+
+import dev.vedette.controller.group.GroupMode;
+import dev.vedette.controller.group.GroupStatus;
+import dev.vedette.controller.group.Monitor;
+import dev.vedette.controller.voter.PromotionRules;
+import dev.vedette.topology.NodeReport;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.jspecify.annotations.NullUnmarked;
+
+/** A replication group with its sentinels. */
+@NullUnmarked
+final class GroupDeployment extends Deployment {
+    private final List<Machine> sentinels = new ArrayList<>();
+
+    GroupDeployment(World world, Setup setup) {
+        super(world, setup);
+    }
+
+    /** Stands for Sentinel's state machine, which has a simulation of its own. Its verdict needs no other sentinel's agreement. */
+    private final class Watcher implements Monitor {
+        private final SimulatedProcess process;
+        private Monitor.View view;
+        private long upMs = world.nowMs;
+
+        Watcher(SimulatedProcess process) {
+            this.process = process;
+        }
+
+        @Override
+        public Monitor.View view() {
+            if (view == null || view.nodes().size() != servers.size()) {
+                List<String> nodes =
+                        servers.stream().map(server -> server.address).toList();
+                Machine self = process.machine;
+                List<String> others = sentinels.stream()
+                        .filter(other -> !other.equals(self))
+                        .map(other -> other.address)
+                        .toList();
+                view = new Monitor.View(
+                        self.host,
+                        self.address,
+                        nodes.getFirst(),
+                        0,
+                        0,
+                        nodes.getFirst(),
+                        nodes.subList(1, nodes.size()),
+                        new LinkedHashSet<>(nodes),
+                        others);
+            }
+            return view;
+        }
+
+        @Override
+        public long keys(String node) {
+            return -1;
+        }
+
+        @Override
+        public void opinionReceived(String runId, boolean down) {}
+
+        @Override
+        public void groupChanged() {
+            GroupMode group = process.group;
+            if (group.map() == null) {
+                if (!group.isActive()) {
+                    group.activate();
+                }
+                return;
+            }
+            PromotionRules rules = group.rules(group.map());
+            NodeReport master = rules.master();
+            upMs = master == null ? upMs : world.nowMs;
+            boolean down = master == null
+                    ? world.nowMs - upMs > Setup.DOWN_AFTER_MS / 2
+                    : rules.fault(master, group.controller.ageMs(rules.shard()), Setup.DOWN_AFTER_MS) != null;
+            if (down && group.controller.hasMajority() && !rules.candidates().isEmpty()) {
+                group.promote(
+                        rules.candidates().getFirst().endpoint().toString(),
+                        rules.shard().epoch() + 1,
+                        true);
+            }
+        }
+    }
+
+    @Override
+    void create() {
+        for (int i = 0; i < setup.serversPerShard(); i++) {
+            newServer();
+        }
+        for (int i = 0; i < 3; i++) {
+            sentinels.add(new Machine(world, process -> {
+                process.group = new GroupMode(
+                        process.platform,
+                        process.log,
+                        process.transport,
+                        new Watcher(process),
+                        "m",
+                        Path.of("m/group.json"),
+                        world.nowMs);
+                process.group.activate();
+            }));
+        }
+        world.machines.forEach(Machine::start);
+    }
+
+    @Override
+    void startServer(SimulatedProcess process) {}
+
+    @Override
+    void anyCommand() {
+        Machine other = world.any(world.machines);
+        switch (world.random.nextInt(4)) {
+            case 0 ->
+                send(
+                        sentinels,
+                        "FORGET " + other,
+                        at -> at.group.commands.forget(
+                                voter -> voter.host().equals(other.host),
+                                server -> server.host().equals(other.host)));
+            case 1 -> send(sentinels, "RAISE-FEATURE-LEVEL", at -> at.group.commands.raiseFeatureLevel());
+            // Sentinel's choice can be outdated, so the map must reject a wrong one.
+            default ->
+                send(sentinels, "FAILOVER", at -> {
+                    at.group.promote(world.any(servers).address, Long.MAX_VALUE, world.chance(30));
+                    return Future.succeededFuture();
+                });
+        }
+    }
+
+    @Override
+    List<String> advice(int slot) {
+        return sentinels.stream()
+                .filter(Machine::isRunning)
+                .map(sentinel -> new GroupStatus(sentinel.process.group).describe(true, 0))
+                .map(status -> status.state().equals("ok") ? "" : status.state() + ": " + status.advice())
+                .toList();
+    }
+
+    @Override
+    Future<String> recoverShard(int slot, boolean force) {
+        return send(sentinels, "RECOVER-SHARD, force " + force, at -> at.group.commands.recoverShard(null, force));
+    }
+
+    @Override
+    Future<String> recoverVoters(boolean force) {
+        return send(sentinels, "RECOVER-VOTERS, force " + force, at -> at.group.commands.recoverVoters(force));
+    }
+
+    /** All servers of a group are running by now and rejoin automatically, so a new one would only hide a fault. */
+    @Override
+    void addReplica(int slot) {}
+}

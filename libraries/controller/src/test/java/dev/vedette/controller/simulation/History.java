@@ -1,0 +1,52 @@
+package dev.vedette.controller.simulation;
+
+import org.jspecify.annotations.NullUnmarked;
+
+/** An immutable sequence that shares its prefixes: a replication stream with the data at its end, or the writes to one slot. */
+@NullUnmarked
+final class History {
+    static final int SLOTS = 4;
+    static final History EMPTY = new History(null, new History[SLOTS]);
+
+    final long length;
+
+    private final History before;
+    private final History[] slots;
+
+    private History(History before, History[] slots) {
+        this.before = before;
+        this.slots = slots;
+        length = before == null ? 0 : before.length + 1;
+    }
+
+    /** Appends an entry that changes no slot. */
+    History next() {
+        return new History(this, slots);
+    }
+
+    History with(int slot, History writes) {
+        History[] changed = slots.clone();
+        changed[slot] = writes;
+        return new History(this, changed);
+    }
+
+    History slot(int slot) {
+        return slots[slot] == null ? EMPTY : slots[slot];
+    }
+
+    long keys() {
+        long keys = 0;
+        for (History slot : slots) {
+            keys += slot == null ? 0 : slot.length;
+        }
+        return keys;
+    }
+
+    boolean startsWith(History prefix) {
+        History at = this;
+        while (at.length > prefix.length) {
+            at = at.before;
+        }
+        return at.equals(prefix);
+    }
+}

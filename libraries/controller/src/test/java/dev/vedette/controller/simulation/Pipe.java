@@ -1,0 +1,35 @@
+package dev.vedette.controller.simulation;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import org.jspecify.annotations.NullUnmarked;
+
+/** One direction of a TCP connection: messages arrive in order, and wait during a network partition. */
+@NullUnmarked
+final class Pipe {
+    private final Machine from;
+    private final SimulatedProcess to;
+    private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
+
+    Pipe(Machine from, SimulatedProcess to) {
+        this.from = from;
+        this.to = to;
+    }
+
+    void send(Runnable message) {
+        messages.add(message);
+        if (messages.size() == 1) {
+            from.world.after(from.world.latencyMs(), this::deliver);
+        }
+    }
+
+    private void deliver() {
+        if (to.alive && !from.reaches(to.machine)) {
+            from.world.after(300, this::deliver);
+            return;
+        }
+        List<Runnable> arrived = List.copyOf(messages);
+        messages.clear();
+        arrived.forEach(to::execute);
+    }
+}
