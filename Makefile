@@ -6,7 +6,7 @@ MVN = $(MAVEN_ENV) mvn -B -ntp
 .PHONY: test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
-.PHONY: bench format
+.PHONY: bench format sim-controller test-history-round
 
 build: ## Build launcher/target/dist, the archive and the AOT caches.
 	$(MVN) -T 2 -DskipTests package
@@ -62,6 +62,12 @@ test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. 
 test: tools ## Install missing test tools, then run all checks and tests. IO_THREADS=4 forces I/O threads.
 	@$(MAKE) --no-print-directory lint test-checker
 	$(MVN) -T 2 verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
+	@$(MAKE) --no-print-directory test-history-round
+
+test-history-round:
+	@if unshare --net --mount nft add table inet probe 2> /dev/null; then \
+		bench/check_history.py --kinds quorum --cases partition,kill-master --rounds 1; \
+	else echo "NOT RUN: the history checker, which needs root, network namespaces and nftables." >&2; fi
 
 test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
 	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' \
@@ -109,6 +115,9 @@ try-alerts: ## Check that each Prometheus alert rule fires. Needs Prometheus; 2 
 sim: ## Run the Sentinel simulation: all 10,000 seeds, or one with a transcript (SEED=42).
 	$(MVN) -q -Dquick -pl sentinel-verticle -am test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false \
 		$(if $(SEED),-Dvedette.sim.seed=$(SEED))
+
+sim-controller: ## Simulate quorum mode and cluster mode: 10,000 seeds in 4 min, or one with a transcript (SEED=42).
+	@$(MAKE) test-one T=ControllerSimulationTest ARGS="$(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.controller.seeds=10000)"
 
 demo: ## Run a master, two replicas, three sentinels and the console until Ctrl-C.
 	bin/vedette demo

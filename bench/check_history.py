@@ -5,6 +5,8 @@ Kinds of deployment:
   redis       redis-server with Sentinel (PEER in the environment names another program). The checker must find a lost write.
   quorum      Vedette with write-quorum majority
   hazelcast   the same, with --cluster-config on the sentinels
+  five        quorum with five servers
+  mixed       quorum with one server and one sentinel of an earlier version; RELEASED_HOME names its built checkout
   shards      Vedette in cluster mode with write-quorum majority: three shards of three servers
 
 Needs root, iproute2, nftables and util-linux. All traffic stays in network namespaces that are removed on exit.
@@ -29,6 +31,7 @@ from consistency.waiting import Unmet
 from network import Network, demand, end_when_told
 
 KINDS = {kind.name: kind for kind in (Kind("redis", redis=True), Kind("quorum"), Kind("hazelcast", hazelcast=True),
+                                      Kind("five", servers=5), Kind("mixed", released=("n2", "s2")),
                                       Kind("shards", shards=len(cluster_deployment.TAGS)))}
 
 
@@ -100,7 +103,7 @@ def parse_options() -> argparse.Namespace:
         return text.split(",")
 
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--kinds", type=names, default=",".join(KINDS), help="default: %(default)s")
+    parser.add_argument("--kinds", type=names, default=",".join(name for name in KINDS if name != "mixed"), help="default: %(default)s")
     parser.add_argument("--cases", type=names, default=list(CASES), help="default: all that apply of " + ", ".join(CASES))
     parser.add_argument("--rounds", type=int, default=5, help="rounds of each case; default: %(default)s")
     parser.add_argument("--rate", type=float, default=200, help="operations per second of all clients; default: %(default)s")
@@ -111,6 +114,8 @@ def parse_options() -> argparse.Namespace:
     unknown = [name for name in options.kinds if name not in KINDS] + [name for name in options.cases if name not in CASES]
     if unknown:
         parser.error(f"unknown kind or case: {', '.join(unknown)}")
+    if "mixed" in options.kinds and "RELEASED_HOME" not in os.environ:
+        parser.error("the kind mixed needs RELEASED_HOME")
     if min(options.rounds, options.rate, options.pause, options.down_after) <= 0:
         parser.error("--rounds, --rate, --pause and --down-after must be positive")
     if not any(CASES[case].applies(KINDS[kind]) for case in options.cases for kind in options.kinds):

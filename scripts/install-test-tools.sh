@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 
 missing=
 for pair in make:make redis-server:redis-server redis-sentinel:redis-sentinel redis-cli:redis-tools redis-check-rdb:redis-tools \
-    chromium:chromium chromedriver:chromium-driver node:nodejs npm:npm openssl:openssl ip:iproute2 \
+    chromium:chromium chromedriver:chromium-driver node:nodejs npm:npm openssl:openssl ip:iproute2 nft:nftables \
     python3:python3 flake8:flake8 mypy:mypy shellcheck:shellcheck promtool:prometheus; do
   PATH=$PATH:/usr/sbin:/sbin command -v "${pair%%:*}" > /dev/null || missing="$missing ${pair##*:}"
 done

@@ -1,5 +1,6 @@
 """The part of a deployment that Sentinel and cluster mode have in common."""
 import abc
+import os
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -23,6 +24,8 @@ class Kind:
     redis: bool = False
     hazelcast: bool = False
     shards: int = 0
+    servers: int = 3
+    released: tuple[str, ...] = ()  # the hosts that run the checkout in RELEASED_HOME
 
 
 class Deployment(abc.ABC):
@@ -112,7 +115,8 @@ class Deployment(abc.ABC):
         if self.kind.redis:
             command = [servers.PEER, str(config)] + (["--sentinel"] if program == "sentinel" else [])
         else:
-            command = [str(Path(servers.HOME, "bin", f"vedette-{program}")), str(config)]
+            home = os.environ["RELEASED_HOME"] if host in self.kind.released else servers.HOME
+            command = [str(Path(home, "bin", f"vedette-{program}")), str(config)]
         if self.kind.hazelcast and host in hazelcast_members:
             command += ["--cluster-config", str(self.write_cluster_xml(host, hazelcast_members))]
         self.hosts.start(host, command)

@@ -1,4 +1,4 @@
-"""Three servers and three sentinels, each on its own host."""
+"""Three or five servers and three sentinels, each on its own host."""
 import itertools
 import random
 from typing import Any
@@ -12,15 +12,15 @@ MASTER_NAME = "mymaster"
 SENTINEL_PORT = 26379
 SENTINELS = ["s1", "s2", "s3"]
 SENTINEL_LINKS: list[Link] = [(a, b) for a, b in itertools.permutations(SENTINELS, 2)]
-HOSTS = ["n1", "n2", "n3", "n4", *SENTINELS, CLIENT_HOST]
+HOSTS = ["n1", "n2", "n3", "n4", "n5", "n6", *SENTINELS, CLIENT_HOST]
 
 
 class SentinelDeployment(Deployment):
     def __init__(self, hosts: Hosts, kind: Kind, down_after_ms: int) -> None:
         super().__init__(hosts, kind, down_after_ms)
         self.tags = ["a"]
-        self.servers = ["n1", "n2", "n3"]
-        self.spare = "n4"
+        self.servers = HOSTS[:kind.servers]
+        self.spare = HOSTS[kind.servers]
 
     def port(self, host: str) -> int:
         return SENTINEL_PORT if host in SENTINELS else SERVER_PORT
@@ -29,7 +29,8 @@ class SentinelDeployment(Deployment):
         for host in self.servers:
             self.start_empty(host, "n1")
         self.await_started(self.servers)
-        eventually("the replicas", lambda: require(self.replication("n1")["connected_slaves"] == "2", "not connected"))
+        replicas = str(len(self.servers) - 1)
+        eventually("the replicas", lambda: require(self.replication("n1")["connected_slaves"] == replicas, "not connected"))
         for host in SENTINELS:
             self.start_sentinel(host, "n1")
         self.await_started(SENTINELS)
