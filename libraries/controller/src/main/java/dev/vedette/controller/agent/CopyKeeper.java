@@ -39,8 +39,13 @@ final class CopyKeeper {
     private List<String> formerIds = List.of();
     private long loadedOffset;
 
-    /** Whether the copy may be in an in-sync set. */
-    private boolean used;
+    /** Whether the copy comes from a claim that the map has not confirmed yet. */
+    private boolean resumed;
+
+    /** The cluster and map version of this run's registration; the cluster is empty while the newest map does not show it. */
+    private String registeredIn = "";
+
+    private long registeredAt;
 
     /** Whether the map's feature level lets a copy inherit the place of another. */
     private boolean succession;
@@ -102,7 +107,7 @@ final class CopyKeeper {
             platform.info("The loaded data may lack writes that this node acknowledged; it is a new copy.");
             return;
         }
-        used = true;
+        resumed = true;
         starts = append(Objects.requireNonNullElse(claim.starts(), List.of(storedStartId)), startId);
         formerIds = Objects.requireNonNullElse(claim.formerIds(), List.of());
         loadedOffset = loaded.offset();
@@ -133,16 +138,23 @@ final class CopyKeeper {
             return;
         }
         succession = map.featureLevel() >= FeatureLevel.COPY_SUCCESSION;
-        Node listed = map.nodes().get(state.self().nodeId());
+        Node listed = state.entry();
+        // A run that registers again has been displaced in between, even if it has missed those maps.
+        boolean displaced =
+                registeredIn.equals(map.clusterId()) && (listed == null || listed.registeredAt() != registeredAt);
+        boolean spent = resumed && (listed == null || !starts.contains(listed.startId()));
+        resumed &= !spent && !state.registered();
+        registeredIn = state.registered() ? map.clusterId() : "";
+        registeredAt = listed == null ? 0 : listed.registeredAt();
         if (state.registered()) {
-            used = true;
             Copy member = Objects.requireNonNull(state.shard())
                     .inSyncCopyOf(state.self().nodeId());
             formerIds = member != null && formerIds.contains(member.copyId()) ? formerIds : List.of();
-        } else if (used && (listed == null || !starts.contains(listed.startId()))) {
+        }
+        if (displaced || spent) {
             platform.warn("The map does not show the run that wrote this node's data, as happens when a directory is"
                     + " rolled back or duplicated. The data is a new copy, and must catch up before it counts.");
-            used = false;
+
             replace(true);
         }
     }
