@@ -10,6 +10,7 @@ import dev.vedette.controller.voter.Mode;
 import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.local.ToVoter;
@@ -190,6 +191,16 @@ public final class ShardedMode implements Mode {
 
     @Override
     public @Nullable VoterChange nextVoters(ClusterMap map, Set<String> skipped) {
+        for (NodeReport report : controller.nodes.reports()) {
+            Node listed =
+                    report.clusterId().equals(map.clusterId()) ? map.nodes().get(report.nodeId()) : null;
+            if (listed != null
+                    && !listed.endpoint()
+                            .clusterAddress()
+                            .equals(report.endpoint().clusterAddress())) {
+                return null; // a voter that has moved would count as lost until the map shows its address
+            }
+        }
         Set<String> eligible = new HashSet<>();
         controller.nodes.forEachResponsive((link, report) -> {
             if (report.clusterId().equals(map.clusterId()) && !skipped.contains(link.address)) {
