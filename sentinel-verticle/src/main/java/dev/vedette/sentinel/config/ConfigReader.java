@@ -207,8 +207,9 @@ public final class ConfigReader {
         String name = ByteText.lower(words.getFirst());
         List<String> values = List.copyOf(words.subList(1, words.size()));
         Directive directive = Directives.find(name);
-        // Of Vedette's own directives, only tls-library applies to a sentinel.
-        if (directive != null && (!Directives.OWN.contains(name) || name.equals("tls-library"))) {
+        // Of Vedette's own directives, only these apply to a sentinel.
+        boolean applies = name.equals("tls-library") || name.equals("voter-election-timeout");
+        if (directive != null && (!Directives.OWN.contains(name) || applies)) {
             return applyDirective(directive, directive.split(values));
         }
         if (Directives.OBSOLETE.contains(name) && values.size() == 1) {

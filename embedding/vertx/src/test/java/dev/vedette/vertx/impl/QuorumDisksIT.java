@@ -74,7 +74,7 @@ class QuorumDisksIT {
 
     @Test
     void movedDirectoriesServeAgainAndATotalCrashNeedsTheDirective() throws IOException {
-        try (QuorumDeployment group = new QuorumDeployment(directory, AOF, "")) {
+        try (QuorumDeployment group = new QuorumDeployment(directory, AOF, "voter-election-timeout 600")) {
             group.awaitHealthy(3);
             group.write();
             List<Node> all = Stream.concat(group.sentinels.stream(), group.servers.stream())
