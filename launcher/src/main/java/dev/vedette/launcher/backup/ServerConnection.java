@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A blocking connection to a server or sentinel. It applies backpressure, so a slow disk does not fill the heap. */
 public final class ServerConnection implements AutoCloseable {
@@ -27,6 +28,7 @@ public final class ServerConnection implements AutoCloseable {
     /** An empty element marks the end of the stream. */
     private final BlockingQueue<Optional<Buffer>> chunks = new LinkedBlockingQueue<>();
 
+    private volatile boolean ended;
     private volatile String endReason = "the server closed the connection";
 
     private ServerConnection(NetSocket socket, String address, int timeoutSeconds) {
@@ -36,12 +38,15 @@ public final class ServerConnection implements AutoCloseable {
     }
 
     /** Takes over a connected socket. Must be called on the socket's event loop. */
-    static ServerConnection over(NetSocket socket, String address, int timeoutSeconds) {
+    public static ServerConnection over(NetSocket socket, String address, int timeoutSeconds) {
         ServerConnection connection = new ServerConnection(socket, address, timeoutSeconds);
         socket.pause();
         socket.handler(chunk -> connection.chunks.add(Optional.of(chunk)));
         socket.exceptionHandler(failure -> connection.endReason = String.valueOf(failure.getMessage()));
-        socket.endHandler(end -> connection.chunks.add(Optional.empty()));
+        socket.endHandler(end -> {
+            connection.ended = true;
+            connection.chunks.add(Optional.empty());
+        });
         socket.fetch(CHUNKS_AHEAD);
         return connection;
     }
@@ -86,16 +91,30 @@ public final class ServerConnection implements AutoCloseable {
         return rest.length() > 0 ? rest : receive();
     }
 
+    /** Returns true once the connection is closed. Received bytes may still be unread. */
+    public boolean hasEnded() {
+        return ended;
+    }
+
     private Buffer receive() throws IOException {
+        Buffer chunk = poll(TimeUnit.SECONDS.toMillis(timeoutSeconds));
+        if (chunk == null) {
+            throw new IOException("no data received for " + timeoutSeconds + " s");
+        }
+        return chunk;
+    }
+
+    /** Returns the next bytes from the socket, or null after the time limit. For callers that never use {@link #reply}. */
+    public @Nullable Buffer poll(long millis) throws IOException {
         Optional<Buffer> chunk;
         try {
-            chunk = chunks.poll(timeoutSeconds, TimeUnit.SECONDS);
+            chunk = chunks.poll(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
         }
         if (chunk == null) {
-            throw new IOException("no data received for " + timeoutSeconds + " s");
+            return null;
         }
         socket.fetch(1);
         return chunk.orElseThrow(() -> new IOException(endReason));

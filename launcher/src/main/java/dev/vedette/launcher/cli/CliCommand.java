@@ -1,5 +1,6 @@
 package dev.vedette.launcher.cli;
 
+import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
@@ -8,10 +9,8 @@ import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Words;
 import io.vertx.core.Vertx;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +51,12 @@ public final class CliCommand implements Callable<Integer> {
 
     @Option(names = "-c", description = "Follow the MOVED and ASK redirections of cluster mode.")
     private boolean followsRedirects;
+
+    @Option(names = "-2", description = "Use RESP2, the default.")
+    private boolean resp2;
+
+    @Option(names = "-3", description = "Use RESP3.")
+    private boolean resp3;
 
     @Option(names = "-x", description = "Read the last argument from standard input.")
     private boolean lastFromInput;
@@ -99,6 +104,9 @@ public final class CliCommand implements Callable<Integer> {
     public Integer call() {
         try {
             target.validate();
+            if (resp2 && resp3) {
+                throw new IllegalArgumentException("use only one of -2 and -3");
+            }
             if (lastFromInput && command.isEmpty()) {
                 throw new IllegalArgumentException("-x needs a command");
             }
@@ -113,11 +121,15 @@ public final class CliCommand implements Callable<Integer> {
         System.setProperty("vertx.disableDnsResolver", "true");
         Vertx vertx = Vertx.vertx(NodeVertx.options(1));
         boolean terminal = Boolean.getBoolean("vedette.terminal");
-        Session session = new Session(
-                vertx, target, System.out, Objects.requireNonNullElse(raw, !terminal), followsRedirects, database);
+        Session.Options options = new Session.Options(
+                Objects.requireNonNullElse(raw, !terminal), terminal, resp3, followsRedirects, command.isEmpty());
+        Session session = new Session(vertx, target, System.out, options, database);
         try {
             session.connection();
             boolean succeeded = command.isEmpty() ? runLines(session) : session.run(exactCommand());
+            if (!command.isEmpty()) {
+                session.printMessages(InputStream.nullInputStream());
+            }
             return succeeded ? 0 : FAILED;
         } catch (IOException failure) {
             report(failure);
@@ -138,32 +150,65 @@ public final class CliCommand implements Callable<Integer> {
     @SuppressWarnings("SystemConsoleNull") // Since JDK 25 there is no console without a terminal.
     private boolean runLines(Session session) throws IOException {
         boolean interactive = System.console() != null;
-        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.ISO_8859_1));
+
         boolean succeeded = true;
         while (true) {
             if (interactive) {
                 System.out.print(session.prompt());
                 System.out.flush();
             }
-            String line = input.readLine();
-            if (line == null || List.of("quit", "exit").contains(ByteText.lower(line.strip()))) {
+            String line = readLine(System.in);
+            List<String> words = line == null ? List.of("quit") : Words.split(line);
+            if (words != null && !words.isEmpty() && words.getFirst().matches("(?i)quit|exit")) {
                 return interactive || succeeded;
             }
-            List<String> words = Words.split(line);
             try {
-                if (words == null) {
-                    report(new IllegalArgumentException("unbalanced quotes"));
-                    succeeded = false;
-                } else if (!words.isEmpty()) {
-                    succeeded &= session.run(words);
-                }
+                succeeded &= runLine(session, words);
+                session.printMessages(System.in);
             } catch (IOException lost) {
                 if (!interactive) {
                     throw lost;
                 }
+                session.disconnect();
                 report(lost);
             }
         }
+    }
+
+    /** Returns the bytes up to the next line feed, or null at the end. A carriage return does not end a line. */
+    private static @Nullable String readLine(InputStream in) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                return line.isEmpty() ? null : line.toString();
+            }
+            line.append((char) next);
+        }
+        return line.toString();
+    }
+
+    /**
+     * Runs a command, which a leading number repeats. The messages for invalid lines are redis-cli's, and replace the reply.
+     *
+     * @param words null if the line has unbalanced quotes
+     */
+    private static boolean runLine(Session session, @Nullable List<String> words) throws IOException {
+        if (words == null) {
+            System.out.println("Invalid argument(s)");
+            return false;
+        }
+        if (words.size() < 2 || !words.getFirst().matches("([+-]?\\d+)?")) {
+            return words.isEmpty() || session.run(words);
+        }
+        long times = InfoFields.whole(words.getFirst(), 0);
+        boolean succeeded = times > 0;
+        if (!succeeded) {
+            System.out.println("Invalid redis-cli repeat command option value.");
+        }
+        for (long i = 0; i < times; i++) {
+            succeeded &= session.run(words.subList(1, words.size()));
+        }
+        return succeeded;
     }
 
     private void report(Exception failure) {

@@ -1,7 +1,6 @@
 package dev.vedette.launcher.cli;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.vertx.core.net.SocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,15 +36,8 @@ record Endpoint(String host, int port) {
         return new Endpoint(host, port);
     }
 
-    /** Returns the connection string for vertx-redis-client. */
-    String uri(boolean tls) {
-        if (port == 0) {
-            return "unix://"
-                    + URLEncoder.encode(host, StandardCharsets.UTF_8)
-                            .replace("%2F", "/")
-                            .replace("+", "%20");
-        }
-        return (tls ? "rediss://" : "redis://") + this;
+    SocketAddress socketAddress() {
+        return port == 0 ? SocketAddress.domainSocketAddress(host) : SocketAddress.inetSocketAddress(port, host);
     }
 
     @Override

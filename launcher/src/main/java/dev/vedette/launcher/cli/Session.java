@@ -2,12 +2,10 @@ package dev.vedette.launcher.cli;
 
 import dev.vedette.syntax.ByteText;
 import io.vertx.core.Vertx;
-import io.vertx.redis.client.Response;
-import io.vertx.redis.client.ResponseType;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,78 +13,112 @@ import org.jspecify.annotations.Nullable;
 /** Runs commands and prints their replies. After a lost connection, the next command reconnects; none is resent. */
 final class Session {
 
-    /** Commands whose reply is a text for people, which is printed unquoted on a terminal too. */
-    private static final Pattern TEXT_REPLY = Pattern.compile(
-            "(info|lolwut|client (list|info)|cluster (info|nodes)|memory doctor|latency (doctor|graph))( .*)?");
+    /**
+     * @param raw print bare values
+     * @param showsPushes print RESP3 pushes other than pub/sub messages
+     * @param showsRedirects print a line for each redirection that is followed
+     */
+    record Options(boolean raw, boolean showsPushes, boolean resp3, boolean followsRedirects, boolean showsRedirects) {}
 
-    private static final Set<String> SUBSCRIBING = Set.of("subscribe", "psubscribe", "ssubscribe");
-    private static final Pattern REDIRECT = Pattern.compile("(MOVED|ASK) \\d+ (.*):(\\d{1,5})");
+    /** Commands whose reply is a text for people, which is printed as it is in both formats. */
+    private static final Pattern TEXT_REPLY = Pattern.compile(
+            "(?s)(info|lolwut|client (list|info)|memory (doctor|malloc-stats)"
+                    + "|debug (htstats|htstats-key|client-eviction))( .*)?|cluster (info|nodes)|latency (doctor|graph .*)");
+
+    private static final Pattern SUBSCRIPTION = Pattern.compile("[ps]?(un)?subscribe");
+    private static final Pattern MESSAGE = Pattern.compile("[ps]?message");
+    private static final Pattern REDIRECT = Pattern.compile("(MOVED|ASK) (\\d+) (.*):(\\d{1,5})");
     private static final int REDIRECTS_MAX = 16;
+    private static final long INPUT_POLL_MILLIS = 50;
 
     private final Vertx vertx;
     private final Target target;
     private final PrintStream out;
-    private final boolean raw;
-    private final boolean followsRedirects;
+    private final Options options;
     private String database;
     private @Nullable Connection connection;
 
-    Session(Vertx vertx, Target target, PrintStream out, boolean raw, boolean followsRedirects, int database) {
+    /** The database that EXEC will leave selected, or null outside a transaction. */
+    private @Nullable String databaseAfterExec;
+
+    private boolean hasChannels;
+    private boolean hasShardChannels;
+    private boolean pushesMessages;
+
+    Session(Vertx vertx, Target target, PrintStream out, Options options, int database) {
         this.vertx = vertx;
         this.target = target;
         this.out = out;
-        this.raw = raw;
-        this.followsRedirects = followsRedirects;
+        this.options = options;
         this.database = Integer.toString(database);
     }
 
-    /** Returns the current connection, or a new one if it has ended. */
+    /** Returns the current connection, or a new one if it has ended. A transaction never continues on a new one. */
     Connection connection() throws IOException {
         Connection current = connection;
-        return current != null && current.isOpen() ? current : use(target.connect(vertx));
+        return current != null && (current.isOpen() || databaseAfterExec != null)
+                ? current
+                : use(target.connect(vertx));
     }
 
     private Connection use(Connection opened) throws IOException {
         disconnect();
         if (!database.equals("0")) {
-            Response reply = opened.call(List.of("SELECT", database), Connection.NO_TIMEOUT);
-            if (Connection.isError(reply)) {
-                opened.close();
-                throw new IOException("cannot select database " + database + ": " + reply);
-            }
+            prepare(opened, "select database " + database, "SELECT", database);
         }
-        opened.onMessage(message -> print(message, raw));
+        if (options.resp3()) {
+            prepare(opened, "switch to RESP3", "HELLO", "3");
+        }
         connection = opened;
         return opened;
     }
 
-    private void disconnect() {
+    private static void prepare(Connection opened, String purpose, String... command) throws IOException {
+        Frame reply = opened.call(List.of(command), Connection.NO_TIMEOUT);
+        if (reply.isError()) {
+            opened.close();
+            throw new IOException("cannot " + purpose + ": " + reply.text());
+        }
+    }
+
+    void disconnect() {
         if (connection != null) {
             connection.close();
             connection = null;
         }
+        leaveModes();
+    }
+
+    private void leaveModes() {
+        databaseAfterExec = null;
+        hasChannels = false;
+        hasShardChannels = false;
+        pushesMessages = false;
+    }
+
+    private boolean isSubscribed() {
+        return hasChannels || hasShardChannels;
     }
 
     String prompt() {
         return connection == null || !connection.isOpen()
                 ? "not connected> "
-                : connection.endpoint() + (database.equals("0") ? "" : "[" + database + "]") + "> ";
+                : connection.endpoint() + (database.equals("0") ? "" : "[" + database + "]")
+                        + (databaseAfterExec == null ? "" : "(TX)") + (isSubscribed() ? "(subscribed mode)" : "")
+                        + "> ";
     }
 
     /**
-     * Runs one command. SUBSCRIBE and MONITOR print messages until the connection ends.
+     * Runs one command. MONITOR prints commands until the connection ends.
      *
      * @return false if the reply is an error
      */
     boolean run(List<String> command) throws IOException {
         String name = ByteText.lower(command.getFirst());
         Connection used = connection();
-        Response reply;
+        Frame reply;
         try {
-            reply = call(used, command);
-        } catch (Connection.WrongArityException refused) {
-            print((raw ? "" : "(error) ") + refused.getMessage());
-            return false;
+            reply = callWithRedirects(used, command);
         } catch (IOException lost) {
             disconnect();
             if (name.equals("shutdown")) {
@@ -94,61 +126,124 @@ final class Session {
             }
             throw lost;
         }
-        boolean failed = Connection.isError(reply);
-        if (reply != null || !Connection.isPubSub(name)) {
-            print(reply, raw || isText(command, reply));
+        String start = ByteText.lower(String.join(" ", command.subList(0, Math.min(3, command.size()))));
+        if (TEXT_REPLY.matcher(start).matches()) {
+            write(ReplyFormat.raw(reply));
+        } else {
+            print(reply);
         }
-        if (!failed
-                && name.equals("select")
-                && command.size() == 2
-                && String.valueOf(reply).equals("OK")) {
-            database = command.get(1);
+        track(name, command, reply);
+        while (name.equals("monitor") && reply.text().equals("OK")) {
+            print(used.next(Connection.NO_TIMEOUT));
         }
-        if (!failed && name.equals("reset")) {
-            database = "0";
-        }
-        boolean streams = SUBSCRIBING.contains(name) || name.equals("monitor");
-        if (streams && !failed && !String.valueOf(reply).equals("QUEUED")) {
-            throw new IOException(used.endpoint() + ": " + used.awaitEnd());
-        }
-        return !failed;
+        return !reply.isError();
     }
 
-    private @Nullable Response call(Connection first, List<String> command) throws IOException {
+    /** Prints pub/sub messages for as long as there is a subscription and the input has no further command. */
+    void printMessages(InputStream commands) throws IOException {
+        while (connection != null && isSubscribed() && commands.available() == 0) {
+            if (connection.awaitInput(INPUT_POLL_MILLIS)) {
+                Frame message = connection.next(Connection.NO_TIMEOUT);
+                trackSubscriptions(message);
+                print(message);
+            }
+        }
+    }
+
+    /** Follows the connection's state, for the prompt and for a reconnect. */
+    private void track(String name, List<String> command, Frame reply) {
+        if (name.equals("exec")) {
+            database = databaseAfterExec == null || reply.isError() || reply.isNil() ? database : databaseAfterExec;
+            databaseAfterExec = null;
+        } else if (!reply.isError()) {
+            switch (name) {
+                case "multi" -> databaseAfterExec = database;
+                case "discard" -> databaseAfterExec = null;
+                case "select" -> {
+                    if (databaseAfterExec == null) {
+                        database = command.getLast();
+                    } else {
+                        databaseAfterExec = command.getLast();
+                    }
+                }
+                case "reset" -> {
+                    database = "0";
+                    leaveModes();
+                }
+                default -> {}
+            }
+        }
+    }
+
+    /** Returns whether the reply confirms a change of subscriptions, and records the remaining count if so. */
+    private boolean trackSubscriptions(Frame reply) {
+        String kind = reply.textAt(0);
+        if (!SUBSCRIPTION.matcher(kind).matches() || reply.elements().getLast().type() != ':') {
+            return false;
+        }
+        boolean any = !reply.textAt(2).equals("0");
+        if (kind.equals("ssubscribe") || kind.equals("sunsubscribe")) {
+            hasShardChannels = any;
+        } else {
+            hasChannels = any;
+        }
+        return true;
+    }
+
+    private Frame callWithRedirects(Connection first, List<String> command) throws IOException {
         Connection used = first;
-        Response reply = used.call(command, Connection.NO_TIMEOUT);
-        for (int i = 0; followsRedirects && i < REDIRECTS_MAX && Connection.isError(reply); i++) {
-            Matcher redirect = REDIRECT.matcher(String.valueOf(reply));
+        Frame reply = call(used, command);
+        for (int i = 0; options.followsRedirects() && i < REDIRECTS_MAX && reply.isError(); i++) {
+            Matcher redirect = REDIRECT.matcher(reply.text());
             if (!redirect.matches()) {
                 break;
             }
             // An empty host means the same host.
-            String host = redirect.group(2).isEmpty() ? used.endpoint().host() : redirect.group(2);
-            used = use(target.connect(vertx, new Endpoint(host, Integer.parseInt(redirect.group(3)))));
+            String host = redirect.group(3).isEmpty() ? used.endpoint().host() : redirect.group(3);
+            Endpoint owner = new Endpoint(host, Integer.parseInt(redirect.group(4)));
+            if (options.showsRedirects()) {
+                write("-> Redirected to slot [" + redirect.group(2) + "] located at " + owner + "\n");
+            }
+            used = use(target.connect(vertx, owner));
             if (redirect.group(1).equals("ASK")) {
                 used.call(List.of("ASKING"), Connection.NO_TIMEOUT);
             }
-            reply = used.call(command, Connection.NO_TIMEOUT);
+            reply = call(used, command);
         }
         return reply;
     }
 
-    private static boolean isText(List<String> command, @Nullable Response reply) {
-        String start = ByteText.lower(String.join(" ", command.subList(0, Math.min(2, command.size()))));
-        return reply != null
-                && reply.type() == ResponseType.BULK
-                && TEXT_REPLY.matcher(start).matches();
+    /** Returns the command's reply, or its last confirmation. Prints whatever arrives before that. */
+    private Frame call(Connection used, List<String> command) throws IOException {
+        String name = ByteText.lower(command.getFirst());
+        int unconfirmed = SUBSCRIPTION.matcher(name).matches() ? Math.max(1, command.size() - 1) : 0;
+        for (Frame reply = used.call(command, Connection.NO_TIMEOUT); ; reply = used.next(Connection.NO_TIMEOUT)) {
+            // Only in RESP2 do messages look like replies.
+            boolean mayBeMessage = reply.isPush() || (!pushesMessages && (isSubscribed() || unconfirmed > 0));
+            boolean isMessage = mayBeMessage
+                    && (trackSubscriptions(reply)
+                            || MESSAGE.matcher(reply.textAt(0)).matches());
+            if (isMessage) {
+                pushesMessages = reply.isPush() && isSubscribed();
+            }
+            if (isMessage ? reply.textAt(0).equals(name) && --unconfirmed == 0 : !reply.isPush()) {
+                return reply;
+            }
+            if (isMessage || isSubscribed() || options.showsPushes()) {
+                print(reply);
+            }
+        }
     }
 
-    private void print(@Nullable Response reply, boolean bare) {
-        print(bare ? ReplyFormat.raw(reply) : ReplyFormat.typed(reply));
+    private void print(Frame reply) throws IOException {
+        write((options.raw() ? ReplyFormat.raw(reply) : ReplyFormat.typed(reply)) + "\n");
     }
 
-    private void print(String line) {
-        out.writeBytes(ByteText.bytes(line + "\n"));
+    private void write(String text) throws IOException {
+        out.writeBytes(ByteText.bytes(text));
         // The reader of a pipe may have exited, which would otherwise leave a subscriber running for ever.
-        if (out.checkError() && connection != null) {
-            connection.close();
+        if (out.checkError()) {
+            throw new IOException("cannot write to standard output");
         }
     }
 }

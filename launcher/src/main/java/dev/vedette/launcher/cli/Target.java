@@ -8,7 +8,6 @@ import dev.vedette.wire.tls.VertxCertificates;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.TrustOptions;
-import io.vertx.redis.client.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,23 +150,23 @@ final class Target {
     private Endpoint lookUpMaster(Connection sentinel) throws IOException {
         authenticate(sentinel, sentinelUser, sentinelPassword);
         List<String> query = List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", ByteText.encode(masterName));
-        Response reply = sentinel.call(query, timeoutSeconds);
-        if (String.valueOf(reply).startsWith("NOAUTH")) {
+        Frame reply = sentinel.call(query, timeoutSeconds);
+        if (reply.text().startsWith("NOAUTH")) {
             authenticate(sentinel, user, serverPassword());
             reply = sentinel.call(query, timeoutSeconds);
         }
-        if (reply == null || Connection.isError(reply)) {
-            throw new IOException(
-                    sentinel.endpoint() + ": " + (reply == null ? "no master of that name is monitored" : reply));
+        if (!reply.textAt(1).matches("\\d{1,5}")) {
+            throw new IOException(sentinel.endpoint() + ": "
+                    + (reply.isError() ? reply.text() : "no master of that name is monitored"));
         }
-        return new Endpoint(reply.get(0).toString(), reply.get(1).toInteger());
+        return new Endpoint(reply.textAt(0), Integer.parseInt(reply.textAt(1)));
     }
 
     private Connection connectToMaster(Vertx vertx, Endpoint endpoint) throws IOException {
         Connection master = connect(vertx, endpoint);
         // A sentinel's view can be outdated. An ACL user without ROLE gets an error here, which is ignored.
-        Response role = master.call(List.of("ROLE"), timeoutSeconds);
-        if (role != null && !Connection.isError(role) && !role.get(0).toString().equals("master")) {
+        Frame role = master.call(List.of("ROLE"), timeoutSeconds);
+        if (!role.isError() && !role.textAt(0).equals("master")) {
             master.close();
             throw new IOException("a sentinel reports " + endpoint + ", which is not a master");
         }
@@ -180,11 +179,11 @@ final class Target {
             return;
         }
         String encoded = ByteText.encode(Objects.requireNonNullElse(secret, ""));
-        Response reply = connection.call(
+        Frame reply = connection.call(
                 name == null ? List.of("AUTH", encoded) : List.of("AUTH", ByteText.encode(name), encoded),
                 timeoutSeconds);
-        if (Connection.isError(reply)) {
-            throw new IOException(connection.endpoint() + ": authentication failed: " + reply);
+        if (reply.isError()) {
+            throw new IOException(connection.endpoint() + ": authentication failed: " + reply.text());
         }
     }
 

@@ -31,24 +31,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class CliIT {
 
-    private static final String SCRIPT = """
-            flushall
-            set k "two\\nlines \\xe2\\x82\\xac"
-            get k
-            get missing
-            rpush list a b c d e f g h i j k
-            lrange list 0 -1
-            lrange missing 0 -1
-            mget k missing
-            select 3
-            xadd stream 1-1 field value
-            xrange stream - +
-            multi
-            set n 1
-            incr n
-            exec
-            """;
-
     private Path scratch;
     private Servers servers;
 
@@ -79,11 +61,7 @@ class CliIT {
     @Test
     void printsRepliesAsRedisCliDoes() throws IOException {
         int port = servers.start(Maker.REDIS).port();
-        for (String format : List.of("--raw", "--no-raw")) {
-            assertEquals(
-                    Program.of("redis-cli", "-p", port, format).input(SCRIPT).output(),
-                    cli("-p", port, format).input(SCRIPT).output());
-        }
+        CliComparison.inPipe("redis-cli", port, CliComparison.script(1, 300));
     }
 
     @Test
@@ -195,7 +173,7 @@ class CliIT {
                         """)
                 .output();
         String prompt = "127.0.0.1:" + port + "[2]> ";
-        for (String text : List.of("unbalanced quotes", prompt + "(error) ERR value is not", "> \"kept\"")) {
+        for (String text : List.of("Invalid argument(s)", prompt + "(error) ERR value is not", "> \"kept\"")) {
             assertTrue(screen.contains(text), screen);
         }
     }
@@ -223,7 +201,11 @@ class CliIT {
         String slot = TestClient.text(owner, "CLUSTER", "KEYSLOT", "k");
         TestClient.text(other, "CLUSTER", "SETSLOT", slot, "IMPORTING", TestClient.text(owner, "CLUSTER", "MYID"));
         TestClient.text(owner, "CLUSTER", "SETSLOT", slot, "MIGRATING", otherId);
-        expect(0, "OK\nmoved\nasked\n", cli("-p", owner, "-c").input("set {k}2 asked\nget {k}1\nget {k}2\n"));
+        String to = "-> Redirected to slot [" + slot + "] located at 127.0.0.1:";
+        expect(
+                0,
+                "OK\n" + to + owner + "\nmoved\n" + to + other + "\nasked\n",
+                cli("-p", owner, "-c").input("set {k}2 asked\nget {k}1\nget {k}2\n"));
         assertEquals(List.of("{k}2"), TestClient.list(other, "CLUSTER", "GETKEYSINSLOT", slot, "9"));
     }
 
@@ -235,6 +217,18 @@ class CliIT {
                 .start()) {
             script.awaitPingReply(server.port(), "-BUSY");
             expect(0, "OK", cli("-p", server.port(), "script", "kill"));
+        }
+    }
+
+    @Test
+    void commandsMayFollowASubscription() throws IOException {
+        int port = servers.start(Maker.REDIS).port();
+        for (String protocol : List.of("-2", "-3")) {
+            expect(
+                    0,
+                    "0\n2\nmessage\nm\n",
+                    cli("-p", port, protocol)
+                            .input("del l\nsubscribe a b\nunsubscribe\nrpush l message m\nlrange l 0 -1"));
         }
     }
 }
