@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A status line on standard error, which a timer thread redraws during a long step and which is erased afterwards. It appears
@@ -19,7 +20,6 @@ final class Progress implements AutoCloseable {
         T read() throws IOException;
     }
 
-    private static final boolean ENABLED = Boolean.getBoolean("vedette.progress");
     private static final long PERIOD_MILLIS = 250;
     private static final String ERASE_LINE = "\r\033[K";
 
@@ -28,14 +28,22 @@ final class Progress implements AutoCloseable {
 
     private static final Object SCREEN = new Object();
 
+    /** Standard error if it is a terminal, otherwise null. */
+    private static volatile @Nullable PrintWriter terminal;
+
     private final long startNanos = System.nanoTime();
     private final CountDownLatch closed = new CountDownLatch(1);
 
     private Progress() {}
 
+    /** Sets the process's standard error. */
+    static void drawOn(PrintWriter err) {
+        terminal = Boolean.getBoolean("vedette.progress") ? err : null;
+    }
+
     static Progress of(Probe<String> text) {
         Progress progress = new Progress();
-        if (ENABLED) {
+        if (terminal != null) {
             Thread.ofPlatform().daemon().name("vedette-progress").start(() -> progress.redrawUntilClosed(text));
         }
         return progress;
@@ -79,9 +87,10 @@ final class Progress implements AutoCloseable {
     }
 
     private static void draw(String line) {
-        if (ENABLED) {
-            System.err.print(ERASE_LINE + line.substring(Math.max(0, line.length() - COLUMNS_MAX)));
-            System.err.flush();
+        PrintWriter screen = terminal;
+        if (screen != null) {
+            screen.print(ERASE_LINE + line.substring(Math.max(0, line.length() - COLUMNS_MAX)));
+            screen.flush();
         }
     }
 

@@ -34,6 +34,7 @@ public abstract class Tool implements Callable<Integer> {
 
     @Override
     public final Integer call() {
+        Progress.drawOn(spec().commandLine().getErr());
         try {
             return run(spec().commandLine().getOut());
         } catch (ToolException failure) {
