@@ -149,7 +149,7 @@ public final class Follower {
     public void tick() {
         MasterLink current = link;
         if (current != null) {
-            current.tick();
+            current.tick(config.timeoutSeconds());
         }
     }
 

@@ -469,9 +469,9 @@ final class MasterLink implements FullSync.Link {
         }
     }
 
-    /** Checks timeouts and sends the periodic ACK or keepalive. Called once per second. */
-    void tick() {
-        boolean silent = node.nowMillis() - lastIoMillis > config.timeoutSeconds() * 1000L;
+    /** Checks timeouts and sends the periodic ACK or keepalive. Called once per second, with the current repl-timeout. */
+    void tick(long timeoutSeconds) {
+        boolean silent = node.nowMillis() - lastIoMillis > timeoutSeconds * 1000L;
         switch (state) {
             case CONNECT -> {}
             case CONNECTING, HANDSHAKE -> {
