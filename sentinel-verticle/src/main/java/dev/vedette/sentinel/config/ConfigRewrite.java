@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -201,7 +202,8 @@ final class ConfigRewrite {
                     String.valueOf(other.address().port()),
                     other.runId());
         }
-        master.renamedCommands().forEach((from, to) -> sentinel(true, "rename-command", name, from, to));
+        master.renamedCommands()
+                .forEach((from, to) -> sentinel(true, "rename-command", name, from.toUpperCase(Locale.ROOT), to));
     }
 
     /** Writes a numeric per-master option unless it has its default value. */

@@ -1,5 +1,7 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.commands.ReplyValues;
+import dev.vedette.wire.resp.Reply;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -26,5 +28,14 @@ final class Arguments {
         } catch (NumberFormatException notANumber) {
             return Optional.empty();
         }
+    }
+
+    /** Returns true if the text could break a line of INFO, of the log or of a hello message. */
+    static boolean hasControlCharacters(String text) {
+        return text.chars().anyMatch(c -> c < ' ' || c == 0x7f);
+    }
+
+    static Reply controlCharactersIn(String subject) {
+        return ReplyValues.error(subject + " must not contain control characters");
     }
 }

@@ -78,6 +78,10 @@ final class SentinelConfigCommands {
                 call.answer(ReplyValues.error("Duplicate argument '" + call.word(i) + "' to SENTINEL CONFIG SET"));
                 return;
             }
+            if (option.equals("announce-ip") && Arguments.hasControlCharacters(value)) {
+                call.answer(Arguments.controlCharactersIn("'announce-ip'"));
+                return;
+            }
             Optional<SentinelSettings> changed = changed(settings, option, value);
             if (changed.isEmpty()) {
                 call.answer(ReplyValues.error(

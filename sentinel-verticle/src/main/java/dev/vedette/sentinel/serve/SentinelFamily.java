@@ -267,6 +267,8 @@ final class SentinelFamily {
             call.answer(ReplyValues.error("Invalid port"));
         } else if (quorum.get() <= 0) {
             call.answer(ReplyValues.error("Quorum must be 1 or greater."));
+        } else if (Arguments.hasControlCharacters(call.word(2))) {
+            call.answer(Arguments.controlCharactersIn("Master name"));
         } else {
             boolean validPort = port.get() >= 0 && port.get() <= 65535;
             int quorumCount = (int) Math.min(quorum.get(), Integer.MAX_VALUE);

@@ -72,6 +72,9 @@ final class SentinelSet {
         if (from.isEmpty() || to.isEmpty()) {
             return invalidArgument(to.isEmpty() ? to : from, option);
         }
+        if (Arguments.hasControlCharacters(from + to)) {
+            return Arguments.controlCharactersIn("rename-command arguments");
+        }
         settings.add(new Setting.RenameCommand(from, to));
         return null;
     }
@@ -123,6 +126,9 @@ final class SentinelSet {
     private @Nullable Reply refuseScript(String path, boolean notification) {
         if (access.settings().denyScriptsReconfig()) {
             return ReplyValues.error(SCRIPTS_DENIED);
+        }
+        if (Arguments.hasControlCharacters(path)) {
+            return Arguments.controlCharactersIn(notification ? "notification-script" : "client-reconfig-script");
         }
         if (!path.isEmpty() && !access.isExecutable(path)) {
             return ReplyValues.error((notification ? "Notification script" : "Client reconfiguration script")
