@@ -120,6 +120,8 @@ final class Housekeeping {
         ExpiryMode mode = server.dataset.keyspace.setExpiryMode(ExpiryMode.DELETE);
         long start = System.nanoTime();
         long deadline = start + EXPIRE_SLICE_NANOS;
+        long keysBefore = server.stats.expiredKeys;
+        long fieldsBefore = server.stats.expiredFields;
         boolean all = true;
         for (int i = 0; i < server.dataset.keyspace.databaseCount(); i++) {
             all &= server.dataset.keyspace.database(i).expireDue(deadline);
@@ -128,6 +130,8 @@ final class Housekeeping {
         server.dataset.changes.endUnit(false);
         long nanos = System.nanoTime() - start;
         server.stats.expireCycleNanos += nanos;
+        server.stats.activelyExpiredKeys += server.stats.expiredKeys - keysBefore;
+        server.stats.activelyExpiredFields += server.stats.expiredFields - fieldsBefore;
         server.latency.add("expire-cycle", TimeUnit.NANOSECONDS.toMillis(nanos), server.instance.clock.nowMillis());
         if (!all) {
             server.stats.expiredTimeCapReached++;

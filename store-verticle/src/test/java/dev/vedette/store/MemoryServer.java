@@ -3,6 +3,7 @@ package dev.vedette.store;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
+import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.PeerLink;
@@ -34,6 +35,9 @@ public final class MemoryServer {
     /** Connects to other servers for slot migrations. A test that begins one sets this first. */
     public PeerLink.@Nullable Dialer dialer;
 
+    /** Receives the requests of MIGRATE. */
+    public OtherServers otherServers = OtherServers.NONE;
+
     /** A server with those lines of configuration; its change stream is open. */
     public MemoryServer(String... configuration) {
         try {
@@ -49,6 +53,7 @@ public final class MemoryServer {
             throw new IllegalArgumentException(e);
         }
         dispatcher = store.dispatcher;
+        store.instance.settings.auditsPropagation = true;
         store.dataset.changes.open(0);
         store.dataset.replication.streamKept = true;
     }
@@ -143,6 +148,11 @@ public final class MemoryServer {
         @Override
         public PeerLink.Dialer peerLinks() {
             return (node, failed) -> Objects.requireNonNull(dialer).open(node, failed);
+        }
+
+        @Override
+        public OtherServers otherServers() {
+            return (server, opening, commands, replies) -> otherServers.ask(server, opening, commands, replies);
         }
 
         @Override

@@ -34,7 +34,7 @@ public final class Program {
     private final List<String> command = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
     private @Nullable Path directory;
-    private String javaOptions = QUICK_JIT;
+    private String javaOptions = QUICK_JIT + " -Dvedette.audit=true";
     private String input = "";
 
     private Program(Object... arguments) {

@@ -34,6 +34,8 @@ public final class ReplicationState {
     private int masterPort;
     /** The state of the master link. Meaningful only on a replica. */
     public LinkState link = LinkState.CONNECT;
+
+    public final LinkHistory linkHistory = new LinkHistory();
     /** The time at which the link went down, in Unix milliseconds, or 0 if it was never up. */
     public long linkDownSinceMillis;
     /** The time of the last data from the master, in Unix milliseconds, or 0 for never. */

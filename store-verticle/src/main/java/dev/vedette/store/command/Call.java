@@ -57,6 +57,7 @@ public final class Call extends Request {
     private boolean inTransaction;
     private long changes;
     private int prefetchedTo;
+    private @Nullable PropagationAudit audit;
 
     Call(
             Settings settings,
@@ -104,6 +105,9 @@ public final class Call extends Request {
         this.changes = 0;
         this.prefetchedTo = 0;
         propagation.reset();
+        if (settings.auditsPropagation) {
+            audit = PropagationAudit.before(this);
+        }
         if ((settings.notifyBits & NotifyClass.OVERWRITES) != 0) {
             dataset.keyChanges.overwrites.beforeCommand(dataset.keyspace, session.database, command, args);
         }
@@ -114,6 +118,9 @@ public final class Call extends Request {
         dataset.persistence.dirty += changes;
         propagation.finish(changes > 0);
         dataset.keyspace.writeBack();
+        if (audit != null && !propagation.hasEffect(changes > 0)) {
+            audit.requireUnchanged();
+        }
     }
 
     // ------------------------------------------------------------------ context
@@ -254,6 +261,11 @@ public final class Call extends Request {
             stats.keyspaceHits++;
         }
         return entry;
+    }
+
+    /** Calls {@link Database#hasDeferrableFields} for a key argument. */
+    public boolean hasDeferrableFields(int arg) {
+        return database.hasDeferrableFields(args.array(arg), args.offset(arg), args.length(arg));
     }
 
     private @Nullable Object counted(int arg, @Nullable Object entry) {

@@ -279,7 +279,7 @@ public final class CommandRunner {
 
     private void setExpiryMode(Session session, Command command) {
         ExpiryMode mode = ExpiryMode.DELETE;
-        if (session.kind == Session.Kind.MASTER) {
+        if (session.kind == Session.Kind.MASTER || instance.settings.accessesExpired) {
             mode = ExpiryMode.IGNORE;
         } else if (dataset.replication.isReplica()
                 && (instance.settings.replicaReadOnly || !command.has(CommandFlag.WRITE))) {
@@ -289,6 +289,11 @@ public final class CommandRunner {
             mode = ExpiryMode.HIDE;
         } else if (instance.settings.importMode && !dataset.replication.isReplica()) {
             mode = importExpiryMode(session.caller == null ? session : session.caller, command);
+        } else if (!instance.settings.lazyExpiresInNestedScans
+                && depth > suspendedDepth + 1
+                && command.has(CommandFlag.TOUCHES_ARBITRARY_KEYS)) {
+            // Deletions would add keys of other slots to the propagated transaction.
+            mode = ExpiryMode.HIDE;
         }
         dataset.keyspace.setExpiryMode(mode);
         dataset.keyspace.setCountingUses(!instance.settings.lrm

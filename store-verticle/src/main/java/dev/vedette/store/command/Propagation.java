@@ -128,6 +128,11 @@ public final class Propagation {
         forced = true;
     }
 
+    /** Returns whether the call has something to propagate, even if no replica or AOF reads it. */
+    boolean hasEffect(boolean changed) {
+        return mode == Mode.REPLACED || (mode == Mode.VERBATIM && (changed || forced));
+    }
+
     /** Propagates the original command, unless it was replaced, suppressed or without effect. */
     void finish(boolean changed) {
         if (mode == Mode.VERBATIM && (changed || forced) && propagates()) {

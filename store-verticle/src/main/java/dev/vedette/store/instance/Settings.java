@@ -53,6 +53,8 @@ public final class Settings {
     public int hashMaxListpackEntries;
     public int hashMaxListpackValue;
     public int setMaxIntsetEntries;
+    public int setMaxListpackEntries;
+    public int setMaxListpackValue;
     public int zsetMaxListpackEntries;
     public int zsetMaxListpackValue;
     public int listMaxListpackSize;
@@ -65,8 +67,15 @@ public final class Settings {
     /** DEBUG SET-ACTIVE-EXPIRE. */
     public boolean activeExpire = true;
 
+    /** Set by DEBUG SET-ALLOW-ACCESS-EXPIRED: commands see expired keys and fields. */
+    public boolean accessesExpired;
+
+    /** Whether a command that changes data without propagating it is an internal error. All tests set the property. */
+    public boolean auditsPropagation = Boolean.getBoolean("vedette.audit");
+
     public boolean lazyfreeLazyEviction;
     public boolean lazyfreeLazyExpire;
+    public boolean lazyExpiresInNestedScans;
     public boolean lazyfreeLazyServerDel;
     public boolean lazyfreeLazyUserDel;
     public boolean lazyfreeLazyUserFlush;
@@ -133,6 +142,7 @@ public final class Settings {
         lazyfreeLazyEviction = flag("lazyfree-lazy-eviction");
         busyReplyThresholdMillis = number("busy-reply-threshold");
         lazyfreeLazyExpire = flag("lazyfree-lazy-expire");
+        lazyExpiresInNestedScans = flag("lazyexpire-nested-arbitrary-keys");
         lazyfreeLazyServerDel = flag("lazyfree-lazy-server-del");
         lazyfreeLazyUserDel = flag("lazyfree-lazy-user-del");
         lazyfreeLazyUserFlush = flag("lazyfree-lazy-user-flush");
@@ -144,6 +154,8 @@ public final class Settings {
         hashMaxListpackEntries = clamped("hash-max-listpack-entries");
         hashMaxListpackValue = clamped("hash-max-listpack-value");
         setMaxIntsetEntries = clamped("set-max-intset-entries");
+        setMaxListpackEntries = clamped("set-max-listpack-entries");
+        setMaxListpackValue = clamped("set-max-listpack-value");
         zsetMaxListpackEntries = clamped("zset-max-listpack-entries");
         zsetMaxListpackValue = clamped("zset-max-listpack-value");
         listMaxListpackSize = (int) number("list-max-listpack-size");

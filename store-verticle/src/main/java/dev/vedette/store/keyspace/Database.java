@@ -2,6 +2,7 @@ package dev.vedette.store.keyspace;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -140,6 +141,28 @@ public final class Database {
             return null;
         }
         return Expiry.liveEntry(this, segment, slot);
+    }
+
+    /**
+     * Returns true for a live key with expired hash fields that can be left to active expiry. After a test has advanced the clock
+     * none can, because the test expects the effect at once.
+     */
+    public boolean hasDeferrableFields(byte[] key, int offset, int length) {
+        long now = keyspace.nowMillis();
+        return content.fieldExpiry.mayBeOverdue(now)
+                && keyspace.expiryMode() != ExpiryMode.IGNORE
+                && keyspace.clockOffsetMillis() == 0
+                && peekRaw(key, offset, length) instanceof Entry entry
+                && entry.value.nextFieldExpiryMillis() <= now
+                && (entry.expireAtMillis < 0 || entry.expireAtMillis > now);
+    }
+
+    /** Announces and propagates that the caller has removed an expired hash field. Removes the key if that was the last one. */
+    public void fieldExpired(byte[] key, byte[] field, boolean emptied) {
+        if (emptied) {
+            remove(key, 0, key.length);
+        }
+        keyspace.listener().fieldsExpired(this, key, List.of(field), emptied);
     }
 
     /** Returns the key's entry even if it has expired, or null. Has no side effects. */

@@ -190,7 +190,10 @@ public final class Roles {
     }
 
     private void turnTo(String host, int port) {
+        boolean wasUp = replication().isReplica() && replication().link == ToStore.LinkState.CONNECTED;
         replication().follow(host, port);
+        replication().linkDownSinceMillis = wasUp ? instance.clock.nowMillis() : 0;
+        replication().linkHistory.masterChanged(instance.clock.nowMillis());
         dataset.gate.newEpoch();
         dataset.changes.setReplica(true);
         pauseGuard.end();
@@ -207,6 +210,7 @@ public final class Roles {
         }
         outbox.sendPersistedChanges();
         replication().lead();
+        replication().linkHistory.masterChanged(instance.clock.nowMillis());
         dataset.gate.newEpoch();
         dataset.changes.setReplica(false);
         instance.config.setMaster(null);
@@ -281,6 +285,7 @@ public final class Roles {
         boolean wasUp = state.link == ToStore.LinkState.CONNECTED;
         boolean isUp = report.state() == ToStore.LinkState.CONNECTED;
         state.link = report.state();
+        state.linkHistory.enter(report.state(), instance.clock.nowMillis());
         state.lastIoMillis = report.lastIoMillis();
         state.masterSocket = report.socket();
         state.syncTotalBytes = report.syncTotalBytes();

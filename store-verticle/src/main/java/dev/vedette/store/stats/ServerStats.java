@@ -13,6 +13,7 @@ public final class ServerStats {
     public long rejectedConnections;
     public long expiredKeys;
     public long evictedKeys;
+    public long evictedScripts;
     /**
      * The objects that Redis would have freed lazily: large values removed by UNLINK or under a lazyfree directive, and
      * keys of asynchronously flushed databases.
@@ -50,6 +51,11 @@ public final class ServerStats {
     public long peakMemoryBytes;
 
     public long expiredFields;
+
+    // The expirations by the periodic cycle, as opposed to those on access.
+    public long activelyExpiredKeys;
+    public long activelyExpiredFields;
+
     /** Clients disconnected by client-query-buffer-limit. */
     public long inputLimitDisconnections;
     /** Event-loop iterations in which clients were sent replies. */
@@ -116,6 +122,7 @@ public final class ServerStats {
         rejectedConnections = 0;
         expiredKeys = 0;
         evictedKeys = 0;
+        evictedScripts = 0;
         lazyFreedObjects = 0;
         keyspaceHits = 0;
         keyspaceMisses = 0;
@@ -135,6 +142,8 @@ public final class ServerStats {
         evictionExceededSince = 0;
         dumpPayloadSanitizations = 0;
         expiredFields = 0;
+        activelyExpiredKeys = 0;
+        activelyExpiredFields = 0;
         inputLimitDisconnections = 0;
         iterations = 0;
         commandNanos = 0;

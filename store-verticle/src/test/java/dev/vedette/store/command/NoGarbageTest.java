@@ -66,6 +66,7 @@ class NoGarbageTest {
             })
     void runningItAgainAllocatesNothing(String text) {
         MemoryServer server = new MemoryServer();
+        server.store.instance.settings.auditsPropagation = false;
         MemoryClient client = server.client();
         client.command("MSET", "text", "value", "number", "1");
         client.command("SETBIT", "bits", "100", "1");

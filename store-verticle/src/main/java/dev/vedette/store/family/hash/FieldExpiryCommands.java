@@ -18,6 +18,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.HashValue;
+import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class FieldExpiryCommands {
 
     private static final String PER_FIELD = "O(N) for N fields.";
+    private static final byte[] NX = ByteText.bytes("NX");
     private static final byte[] HDEL = ascii("HDEL");
     private static final byte[] HSET = ascii("HSET");
     private static final byte[] HSETEX = ascii("HSETEX");
@@ -177,12 +179,13 @@ public final class FieldExpiryCommands {
             }
         }
         if (hash != null) {
-            reportExpiryChange(call, hash, Arrays.copyOf(changed, changes), due, at);
+            reportExpiryChange(call, hash, Arrays.copyOf(changed, changes), due, at, options.nx);
         }
     }
 
     /** Notifies and propagates that the fields at the given argument indexes were deleted or got a new expiry time. */
-    private static void reportExpiryChange(Call call, HashValue hash, int[] fields, boolean deleted, long at) {
+    private static void reportExpiryChange(
+            Call call, HashValue hash, int[] fields, boolean deleted, long at, boolean nx) {
         if (fields.length == 0) {
             return;
         }
@@ -195,10 +198,13 @@ public final class FieldExpiryCommands {
         call.db().scheduleFieldExpiry(args.array(1), args.offset(1), args.length(1));
         call.modified(1, NotifyClass.HASH, "hexpire");
         call.notifyFields("hexpire", fields);
-        call.propagation().begin(5 + fields.length);
+        call.propagation().begin((nx ? 6 : 5) + fields.length);
         call.propagation().arg(HPEXPIREAT);
         call.propagation().copyArg(1);
         call.propagation().integer(at);
+        if (nx) {
+            call.propagation().arg(NX);
+        }
         fields(call, fields);
     }
 
@@ -325,7 +331,7 @@ public final class FieldExpiryCommands {
                     setExpireAt(args, hash, field, at);
                 }
             }
-            reportExpiryChange(call, hash, present, due, at);
+            reportExpiryChange(call, hash, present, due, at, false);
             return;
         }
         int[] kept = Arrays.stream(present)

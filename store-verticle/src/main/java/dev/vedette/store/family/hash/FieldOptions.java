@@ -110,7 +110,7 @@ final class FieldOptions {
             long arguments = form == Form.SET ? 2 * count : count;
             from = i + 2;
             if (!call.failed() && arguments > args.count() - from) {
-                call.fail(form == Form.EXPIRE ? MISCOUNTED : "ERR wrong number of arguments");
+                call.fail("ERR wrong number of arguments");
             }
             end = from + (int) arguments;
         }
@@ -132,8 +132,7 @@ final class FieldOptions {
         } else if (form == Form.SET && args.is(i, "keepttl")) {
             keepTtl = choose("keepttl");
         } else if (form == Form.GET || !condition(i)) {
-            // Redis 7.4 has no options after the fields, and reports one too many.
-            call.fail(form == Form.EXPIRE && from != 0 ? MISCOUNTED : "ERR unknown argument: " + args.latin(i));
+            call.fail("ERR unknown argument: " + args.latin(i));
         }
         return i + 1;
     }

@@ -353,7 +353,7 @@ public final class HashCommands {
     }
 
     private static void hget(Call call) {
-        HashValue hash = call.read(1, HashValue.class);
+        HashValue hash = FieldLookup.forField(call);
         if (!call.failed()) {
             reply(call, hash, 2, new HashValue.Found());
         }
@@ -381,7 +381,7 @@ public final class HashCommands {
     }
 
     private static void hexists(Call call) {
-        HashValue hash = call.read(1, HashValue.class);
+        HashValue hash = FieldLookup.forField(call);
         if (!call.failed()) {
             Args args = call.args();
             boolean there = hash != null && hash.contains(args.array(2), args.offset(2), args.length(2));
@@ -390,14 +390,14 @@ public final class HashCommands {
     }
 
     private static void hlen(Call call) {
-        HashValue hash = call.read(1, HashValue.class);
+        HashValue hash = FieldLookup.forSize(call);
         if (!call.failed()) {
             call.out().integer(hash == null ? 0 : hash.size());
         }
     }
 
     private static void hstrlen(Call call) {
-        HashValue hash = call.read(1, HashValue.class);
+        HashValue hash = FieldLookup.forField(call);
         if (!call.failed()) {
             HashValue.Found found = find(call, hash, 2);
             call.out().integer(found == null ? 0 : found.length());

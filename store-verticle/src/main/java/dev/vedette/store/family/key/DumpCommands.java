@@ -177,6 +177,7 @@ public final class DumpCommands {
         boolean replaces = options.replace && call.db().remove(args.array(1), args.offset(1), args.length(1));
         long expireAt = ttl == 0 ? -1 : options.absolute ? ttl : ttl + call.nowMillis();
         if (ttl != 0 && call.isDue(expireAt)) {
+            call.stats().expiredKeys++;
             if (replaces) {
                 call.modified(1, NotifyClass.GENERIC, "del");
                 call.propagation().begin(2);

@@ -36,7 +36,7 @@ public final class KeyCommands {
 
     private static final String SUM_TIP = "response_policy:agg_sum";
     private static final String SHARDS_TIP = "request_policy:multi_shard";
-    private static final int SHARED_INTEGERS = 10_000;
+
     private static final String SWITCHING =
             " Please note that when switching between policies at runtime LRU and LFU data will take some time to adjust.";
     private static final String NOT_LFU =
@@ -135,11 +135,11 @@ public final class KeyCommands {
                             object("idletime", "Returns the number of seconds since a key was last accessed.", "2.2.3")
                                     .runs(KeyCommands::objectIdletime),
                             object("encoding", "Returns a value's internal encoding.", "2.2.3")
-                                    .runs(call ->
-                                            object(call, (c, entry) -> c.out().bulk(Entries.encoding(entry)))),
+                                    .runs(call -> object(
+                                            call, (c, entry) -> c.out().bulk(Encodings.of(entry, c.settings())))),
                             object("refcount", "Returns a value's reference count.", "2.2.3")
                                     .runs(call ->
-                                            object(call, (c, entry) -> c.out().integer(references(c, entry))))));
+                                            object(call, (c, entry) -> c.out().integer(1)))));
 
     private static Command object(String name, String summary, String since) {
         return command(name, summary)
@@ -175,7 +175,10 @@ public final class KeyCommands {
         int present = 0;
         for (int i = 1; i < call.argc(); i++) {
             call.prefetchKeys(i, 1);
-            if (call.lookupNoTouch(i) != null) {
+            if (call.hasDeferrableFields(i)) {
+                call.stats().keyspaceHits++;
+                present++;
+            } else if (call.lookupNoTouch(i) != null) {
                 present++;
             }
         }
@@ -339,18 +342,6 @@ public final class KeyCommands {
         } else {
             answer.accept(call, entry);
         }
-    }
-
-    /**
-     * Returns the reference count that Redis would report. Redis shares small integers unless an LRU or LFU policy
-     * needs per-key statistics.
-     */
-    private static int references(Call call, Object entry) {
-        String policy = call.settings().maxMemoryPolicy;
-        boolean ownUsage = call.settings().maxMemoryBytes > 0 && (policy.endsWith("-lru") || policy.endsWith("-lfu"));
-        boolean small =
-                Entries.isInteger(entry) && Entries.integer(entry) >= 0 && Entries.integer(entry) < SHARED_INTEGERS;
-        return small && !ownUsage ? Integer.MAX_VALUE : 1;
     }
 
     private static void objectFreq(Call call) {

@@ -10,6 +10,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.ExpiryMode;
 import dev.vedette.store.session.Replies;
 import dev.vedette.syntax.Glob;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ public final class ScanCommands {
             boolean matches = all
                     || Glob.matches(
                             glob, Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry), false);
-            if (matches && !isExpired(entry, now)) {
+            if (matches && (!isExpired(entry, now) || call.settings().accessesExpired)) {
                 writeKey(out, entry);
                 written[0]++;
             }
@@ -140,7 +141,9 @@ public final class ScanCommands {
             if (entry == null || !isExpired(entry, call.nowMillis())) {
                 return entry;
             }
-            if (database.visibleTtlCount() == database.visibleSize() && call.onReplica() && tries == TRIES_MAX) {
+            // Where expired keys are not deleted, as on a replica or during a pause, the search might never end.
+            boolean staysExpired = call.keyspace().expiryMode() != ExpiryMode.DELETE;
+            if (database.visibleTtlCount() == database.visibleSize() && staysExpired && tries == TRIES_MAX) {
                 return entry;
             }
             byte[] key = Entries.key(entry);

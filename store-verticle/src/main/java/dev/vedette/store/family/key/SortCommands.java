@@ -26,11 +26,15 @@ import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.value.ListValue;
 import dev.vedette.store.keyspace.value.SetValue;
 import dev.vedette.store.keyspace.value.SortedSetValue;
+import dev.vedette.syntax.ByteText;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** SORT and SORT_RO. */
 public final class SortCommands {
+
+    private static final int ELEMENTS_PER_RPUSH = 512;
 
     private static final String COMPLEXITY =
             "O(N+M*log(N)) for N elements, M of which are returned; O(N) when nothing is sorted.";
@@ -164,9 +168,25 @@ public final class SortCommands {
             call.put(arg, list);
             call.modified(arg, NotifyClass.LIST, "sortstore");
             call.addChanges(size - 1);
+            if (sorting.dependsOnSetOrder) {
+                propagateResult(call, arg, list);
+            }
         } else if (call.remove(arg)) {
             call.modified(arg, NotifyClass.GENERIC, "del");
         }
         call.out().integer(size);
+    }
+
+    private static void propagateResult(Call call, int keyArg, ListValue list) {
+        call.propagation().command(ByteText.bytes("DEL"), call.bytes(keyArg));
+        ListValue.Cursor at = list.forward(0);
+        for (long i = 0; at.next(); i++) {
+            if (i % ELEMENTS_PER_RPUSH == 0) {
+                call.propagation().begin(2 + (int) Math.min(ELEMENTS_PER_RPUSH, list.size() - i));
+                call.propagation().arg(ByteText.bytes("RPUSH"));
+                call.propagation().copyArg(keyArg);
+            }
+            call.propagation().arg(Arrays.copyOfRange(at.array(), at.offset(), at.offset() + at.length()));
+        }
     }
 }

@@ -48,6 +48,9 @@ final class Sorting {
     long limitStart;
     long limitCount = -1;
     int storeArg;
+    /** True if ties keep a set's order in memory, which differs between servers. */
+    boolean dependsOnSetOrder;
+
     final List<SortPattern> gets = new ArrayList<>();
 
     private final Call call;
@@ -74,6 +77,7 @@ final class Sorting {
             alphabetical = true;
             by = null;
         }
+        dependsOnSetOrder = value instanceof SetValue && alphabetical && by != null;
         int size = value == null ? 0 : (int) value.size();
         int start = Math.clamp(limitStart, 0, size);
         int end = limitCount < 0 ? size : (int) Math.min(size, start + Math.min(limitCount, size));

@@ -194,7 +194,7 @@ public final class ScriptCommands {
         if (call.failed()) {
             return;
         }
-        Script script = scripting.define(call, 1);
+        Script script = scripting.define(call, 1, false);
         if (script != null) {
             scripting.eval(call, script, readOnly, keys);
         }
@@ -233,7 +233,7 @@ public final class ScriptCommands {
     // ------------------------------------------------------------------ the cache
 
     private void load(Call call) {
-        Script script = scripting.define(call, 2);
+        Script script = scripting.define(call, 2, true);
         if (script != null) {
             call.out().bulk(script.name());
         }

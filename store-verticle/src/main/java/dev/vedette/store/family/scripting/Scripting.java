@@ -21,8 +21,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -41,6 +43,9 @@ public final class Scripting implements Scripts {
     /** Estimated overhead per cached script, for its digest and table entries. */
     private static final int SCRIPT_BYTES = 128;
 
+    /** The number of scripts from EVAL that stay cached, as in Redis 7.4. */
+    private static final int EVICTABLE_SCRIPTS_MAX = 500;
+
     private static final String BUSY = "BUSY Redis is busy running a script. You can only call ";
     private static final String BUSY_EVAL = BUSY + "SCRIPT KILL or SHUTDOWN NOSAVE.";
     private static final String BUSY_FUNCTION = BUSY + "FUNCTION KILL or SHUTDOWN NOSAVE.";
@@ -55,6 +60,9 @@ public final class Scripting implements Scripts {
     private @Nullable Sandboxes sandboxes;
     /** The script cache, keyed by lower-case SHA-1. */
     private Map<String, Script> scripts = new LinkedHashMap<>();
+
+    /** The names of the cached scripts that SCRIPT LOAD has not loaded, least recently run first. */
+    private final LinkedHashSet<String> evictable = new LinkedHashSet<>();
 
     private long maxSandboxBytes;
     private long scriptBytes;
@@ -334,12 +342,17 @@ public final class Scripting implements Scripts {
     /**
      * Returns the cached script for the source in an argument, compiling it if necessary. On error, fails the call and
      * returns null.
+     *
+     * @param keep true to exempt the script from eviction
      */
     @Nullable
-    Script define(Call call, int arg) {
+    Script define(Call call, int arg, boolean keep) {
         String name = nameOf(call.args(), arg);
         Script present = scripts.get(name);
         if (present != null) {
+            if (keep) {
+                evictable.remove(name);
+            }
             return present;
         }
         byte[] source = call.bytes(arg);
@@ -358,9 +371,19 @@ public final class Scripting implements Scripts {
                 sandboxes().forScripts().ref(),
                 call.args().latin(arg));
         scripts.put(name, script);
+        if (!keep && evictable.add(name) && evictable.size() > EVICTABLE_SCRIPTS_MAX) {
+            evictOldest();
+        }
         sandboxes().forScripts().afterRun(false);
         scriptBytes += SCRIPT_BYTES + source.length;
         return script;
+    }
+
+    private void evictOldest() {
+        Script oldest = Objects.requireNonNull(scripts.remove(evictable.removeFirst()));
+        sandboxes().forScripts().release(oldest.key());
+        scriptBytes -= SCRIPT_BYTES + oldest.source().length();
+        stats.evictedScripts++;
     }
 
     /** Compiles an EVAL script for {@link Sandbox#ref}. Returns the error reply, or null on success. */
@@ -376,6 +399,7 @@ public final class Scripting implements Scripts {
     /** Implements SCRIPT FLUSH, which also discards the EVAL sandbox. */
     void flush() {
         scripts = new LinkedHashMap<>();
+        evictable.clear();
         scriptBytes = 0;
         sandboxes().dropScripts();
     }
@@ -384,6 +408,9 @@ public final class Scripting implements Scripts {
 
     /** Runs an EVAL script and writes its reply. */
     void eval(Call call, Script script, boolean readOnly, int keys) {
+        if (evictable.contains(script.name())) {
+            evictable.addLast(script.name());
+        }
         run(call, script, sandboxes().forScripts(), true, readOnly, keys);
     }
 

@@ -15,6 +15,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.family.key.Encodings;
 import dev.vedette.store.family.persistence.Reload;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
@@ -59,6 +60,8 @@ public final class DebugCommands {
         "    Reply with <text> as an error.",
         "HTSTATS <database>",
         "    Show statistics of a database's hash table.",
+        "INTERNAL_SECRET",
+        "    Show a number that all nodes of one cluster share.",
         "LISTPACK <key>",
         "    Log the size of a listpack-encoded value.",
         "LOADAOF",
@@ -84,6 +87,8 @@ public final class DebugCommands {
         "    Simulate a crash by SIGSEGV.",
         "SET-ACTIVE-EXPIRE <0|1>",
         "    Turn active expiry off (0) or on (1). When off, keys expire only on access.",
+        "SET-ALLOW-ACCESS-EXPIRED <0|1>",
+        "    Let commands see (1) expired keys and fields that have not been deleted yet.",
         "SET-SKIP-CHECKSUM-VALIDATION <0|1>",
         "    Skip (1) or verify (0) the checksums of RDB files and RESTORE payloads.",
         "SLEEP <seconds>",
@@ -148,6 +153,11 @@ public final class DebugCommands {
         sub("replicate", 3, any, DebugCommands::replicate);
         sub("replybuffer", 4, 4, call -> call.out().ok());
         sub("set-active-expire", 3, 3, DebugCommands::setActiveExpire);
+        sub("set-allow-access-expired", 3, 3, call -> {
+            call.settings().accessesExpired = !call.args().is(2, "0");
+            call.out().ok();
+        });
+        sub("internal_secret", 2, 2, this::clusterFingerprint);
         sub("set-skip-checksum-validation", 3, 3, this::setSkipChecksumValidation);
         sub("sleep", 3, 3, DebugCommands::sleep);
         sub("stringmatch-len", 4, 4, DebugCommands::stringMatch);
@@ -246,7 +256,7 @@ public final class DebugCommands {
         StringBuilder text = new StringBuilder("Value at:0x")
                 .append(String.format(Locale.ROOT, "%08x", Entries.address(entry)))
                 .append(" refcount:1 encoding:")
-                .append(Entries.encoding(entry))
+                .append(Encodings.of(entry, call.settings()))
                 .append(" serializedlength:")
                 .append(new Payloads(instance.config, call.nowMillis()).serializedLength(entry))
                 .append(" lru:")
@@ -278,7 +288,7 @@ public final class DebugCommands {
         if (entry == null) {
             return;
         }
-        if (!Entries.encoding(entry).equals("listpack")) {
+        if (!Encodings.of(entry, call.settings()).startsWith("listpack")) {
             call.fail("ERR Not a listpack encoded object.");
             return;
         }
@@ -348,6 +358,18 @@ public final class DebugCommands {
         dataset.replication.renew();
         outbox.sendIdentity(true, false);
         call.out().ok();
+    }
+
+    /** Tools for Redis 8 compare this number to see that nodes have joined one cluster. Here it derives from the public ID. */
+    private void clusterFingerprint(Call call) {
+        if (call.inClusterMode()) {
+            call.out()
+                    .integer(String.valueOf(dataset.control.clusterInfo.get().get("cluster_id"))
+                                    .hashCode()
+                            & 0xffff);
+        } else {
+            call.fail("ERR Internal secret is missing");
+        }
     }
 
     private void rewriteConfig(Call call, ConfigSaver saver) {

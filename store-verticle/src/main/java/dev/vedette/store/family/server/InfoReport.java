@@ -6,6 +6,7 @@ import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.store.appendonly.AppendOnlyState;
+import dev.vedette.store.change.LinkHistory;
 import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.client.ClientState;
 import dev.vedette.store.client.PubSub;
@@ -423,14 +424,19 @@ final class InfoReport {
         field("sync_full", counts.full());
         field("sync_partial_ok", counts.partialOk());
         field("sync_partial_err", counts.partialErr());
+        if (dataset.replication.isReplica()) {
+            linkHistory(dataset.replication.linkHistory);
+        }
         field("expired_subkeys", stats.expiredFields);
+        field("expired_subkeys_active", stats.activelyExpiredFields);
         field("expired_keys", stats.expiredKeys);
+        field("expired_keys_active", stats.activelyExpiredKeys);
         field("expired_stale_perc", "0.00");
         field("expired_time_cap_reached_count", stats.expiredTimeCapReached);
         field("expire_cycle_cpu_milliseconds", stats.expireCycleNanos / 1_000_000);
         field("evicted_keys", stats.evictedKeys);
         field("evicted_clients", stats.evictedClients);
-        zeros("evicted_scripts");
+        field("evicted_scripts", stats.evictedScripts);
         field("total_eviction_exceeded_time", stats.evictionExceededMillis);
         field("current_eviction_exceeded_time", stats.currentEvictionExceededMillis(instance.clock.nowMillis()));
         field("keyspace_hits", stats.keyspaceHits);
@@ -513,6 +519,13 @@ final class InfoReport {
             field("lost_writes_files", state.lostFiles());
             field("lost_writes_last_file", state.lastLostFile());
         }
+    }
+
+    /** Redis 8 has these in the replication section. That section keeps the fields of the version that Vedette reports. */
+    private void linkHistory(LinkHistory history) {
+        field("master_current_sync_attempts", history.currentAttempts());
+        field("master_total_sync_attempts", history.totalAttempts());
+        field("total_disconnect_time_sec", history.downMillis(instance.clock.nowMillis()) / 1000);
     }
 
     private void masterLink(ReplicationState state, long offset) {

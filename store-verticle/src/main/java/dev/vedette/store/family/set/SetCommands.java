@@ -18,6 +18,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.family.key.Encodings;
 import dev.vedette.store.family.key.ScanOptions;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.SetValue;
@@ -190,6 +191,9 @@ public final class SetCommands {
                     .keys(at(1, READ))
                     .tips("nondeterministic_output")
                     .runs(SetCommands::sscan));
+
+    /** SPOP is propagated in batches of this size, as in Redis. */
+    private static final int MEMBERS_PER_SREM = 1024;
 
     private static final byte[] SREM = "SREM".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
@@ -368,7 +372,8 @@ public final class SetCommands {
         }
         byte[] member = set.removeRandom();
         call.modified(1, NotifyClass.SET, "spop");
-        propagateRemoval(call, member);
+        beginRemoval(call, 1);
+        call.propagation().arg(member);
         call.out().bulk(member);
         call.removeIfEmpty(1, set);
     }
@@ -396,11 +401,10 @@ public final class SetCommands {
         }
     }
 
-    private static void propagateRemoval(Call call, byte[] member) {
-        call.propagation().begin(3);
+    private static void beginRemoval(Call call, int members) {
+        call.propagation().begin(2 + members);
         call.propagation().arg(SREM);
         call.propagation().copyArg(1);
-        call.propagation().arg(member);
     }
 
     private static void popAll(Call call, SetValue set) {
@@ -417,7 +421,10 @@ public final class SetCommands {
         for (int i = 0; i < count; i++) {
             byte[] member = set.removeRandom();
             call.out().bulk(member);
-            propagateRemoval(call, member);
+            if (i % MEMBERS_PER_SREM == 0) {
+                beginRemoval(call, Math.min(MEMBERS_PER_SREM, count - i));
+            }
+            call.propagation().arg(member);
         }
         if (remaining * REBUILD_FACTOR <= count) {
             set.rebuild(call.settings().setMaxIntsetEntries);
@@ -519,7 +526,9 @@ public final class SetCommands {
         }
         int mark = ScanOptions.open(call);
         int[] replies = {0};
-        long next = set.scan(cursor, options.count(), (array, offset, length) -> {
+        // As in Redis, one call returns all of a small set.
+        long count = Encodings.isListpack(set, call.settings()) ? Integer.MAX_VALUE : options.count();
+        long next = set.scan(cursor, count, (array, offset, length) -> {
             if (options.matches(array, offset, length)) {
                 call.out().bulk(array, offset, length);
                 replies[0]++;

@@ -16,6 +16,8 @@ import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.value.ScoredMembers;
 import dev.vedette.store.keyspace.value.SortedSetValue;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Decimals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -299,7 +301,22 @@ public final class SortedSetRangeCommands {
                 result.add(members.array(), members.offset(), members.length(), members.score());
             }
         }
-        store(call, result, "zrangestore");
+        boolean unspecified = selection.by == By.NAME && set != null && hasMixedScores(set);
+        SortedSetValue stored = store(call, result, "zrangestore");
+        if (unspecified) {
+            ResultPropagation.propagate(call, 1, stored);
+        }
+    }
+
+    /** If scores differ, the members in a lexicographic range depend on the encoding, and a replica could select others. */
+    private static boolean hasMixedScores(SortedSetValue set) {
+        return scoreAt(set, 0) != scoreAt(set, (int) set.size() - 1);
+    }
+
+    private static double scoreAt(SortedSetValue set, int rank) {
+        SortedSetValue.Ranked member = set.ranked(rank, false);
+        member.next();
+        return member.score();
     }
 
     /** Stores the result at the first key and replies with its size. */
@@ -339,6 +356,14 @@ public final class SortedSetRangeCommands {
             int from = range.from(set);
             removed = Math.max(0, range.to(set) - from);
             if (removed > 0) {
+                if (range instanceof Range.ByName && hasMixedScores(set)) {
+                    call.propagation()
+                            .command(
+                                    ByteText.bytes("ZREMRANGEBYRANK"),
+                                    call.bytes(1),
+                                    Decimals.bytes(from),
+                                    Decimals.bytes(from + removed - 1L));
+                }
                 set.removeRange(from, from + removed);
                 call.modified(1, NotifyClass.ZSET, event);
                 call.addChanges(removed - 1);

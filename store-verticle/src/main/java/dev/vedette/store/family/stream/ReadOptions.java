@@ -55,9 +55,9 @@ final class ReadOptions {
             firstKey = i + 1;
             keys = more / 2;
             if (more % 2 != 0) {
-                call.fail("ERR Unbalanced '" + call.command().fullName()
-                        + "' list of streams: for each stream key an ID or '" + (grouped ? '>' : '$')
-                        + "' must be specified.");
+                call.fail(
+                        "ERR Unbalanced '" + call.command().fullName() + "' list of streams: for each stream key an ID"
+                                + (grouped ? " or '>'" : ", '+', or '$'") + " must be specified.");
             }
         } else if (more >= 2 && args.is(i, "group")) {
             groupGiven = requireGrouped(call, "GROUP");

@@ -16,11 +16,13 @@ import dev.vedette.store.instance.Settings;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.ValueFeature;
 import dev.vedette.store.keyspace.value.StreamCursor;
+import dev.vedette.store.keyspace.value.StreamGroup;
 import dev.vedette.store.keyspace.value.StreamId;
 import dev.vedette.store.keyspace.value.StreamValue;
 import dev.vedette.store.keyspace.value.StreamWords;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that add, read and remove stream entries. */
@@ -388,6 +390,7 @@ public final class StreamCommands {
         stream.setLastId(id);
         if (entriesAdded != -1) {
             stream.setEntriesAdded(entriesAdded);
+            capEntriesRead(call, stream);
         }
         if (!maxDeleted.isZero()) {
             stream.setMaxDeletedId(maxDeleted);
@@ -395,6 +398,25 @@ public final class StreamCommands {
         call.out().ok();
         call.addChanges(1);
         call.notifyOnly(1, NotifyClass.STREAM, "xsetid");
+    }
+
+    /**
+     * Keeps the groups' lag from becoming negative. Each new count is propagated explicitly, because not every server caps it; a
+     * master's counts are therefore left as they are.
+     */
+    private static void capEntriesRead(Call call, StreamValue stream) {
+        List<StreamGroup> ahead = stream.groups().stream()
+                .filter(group -> group.entriesRead() > stream.entriesAdded())
+                .toList();
+        if (ahead.isEmpty() || call.fromMaster()) {
+            return;
+        }
+        call.propagation()
+                .command(IntStream.range(0, call.argc()).mapToObj(call::bytes).toArray(byte[][]::new));
+        for (StreamGroup group : ahead) {
+            group.setLast(group.lastId(), stream.entriesAdded());
+            new ClaimPropagator(call, call.bytes(1), group).lastId();
+        }
     }
 
     /** Records that the stream at argument 1 now needs a newer RDB version. */

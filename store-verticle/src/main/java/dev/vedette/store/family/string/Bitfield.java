@@ -234,9 +234,10 @@ final class Bitfield {
             }
         }
         Entries.changed(entry);
-        if (changes > 0) {
+        // The key is created or padded even if every write overflows.
+        if (changes > 0 || grown) {
             call.modified(1, NotifyClass.STRING, "setbit");
-            call.addChanges(changes - 1L);
+            call.addChanges(Math.max(0, changes - 1L));
         }
     }
 

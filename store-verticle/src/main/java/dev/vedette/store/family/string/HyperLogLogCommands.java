@@ -21,7 +21,9 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.family.string.HyperLogLog.CorruptException;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
+import dev.vedette.syntax.ByteText;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** HyperLogLog commands: PFADD, PFCOUNT and PFMERGE. Sketches are stored as strings. */
@@ -133,7 +135,7 @@ public final class HyperLogLogCommands {
                 }
             }
         } catch (CorruptException corrupt) {
-            call.fail(CORRUPT);
+            failHalfway(call);
             return;
         }
         if (updates > 0) {
@@ -143,6 +145,14 @@ public final class HyperLogLogCommands {
             call.addChanges(updates - 1L);
         }
         call.out().integer(updates > 0 ? 1 : 0);
+    }
+
+    /** Fails after registers may have been raised in place. Replicas get the value, because they reject a failing command. */
+    private static void failHalfway(Call call) {
+        call.fail(CORRUPT);
+        byte[] value = Entries.stringBytes(Objects.requireNonNull(call.peek(1)));
+        call.modifiedSilently(1);
+        call.propagation().command(ByteText.bytes("SET"), call.bytes(1), value, ByteText.bytes("KEEPTTL"));
     }
 
     private static void pfcount(Call call) {
@@ -171,10 +181,13 @@ public final class HyperLogLogCommands {
     private static void count(Call call, Object entry, HyperLogLog sketch) {
         try {
             long cardinality = sketch.cardinality();
-            HyperLogLog own = writable(call, 1, entry);
-            own.cacheCardinality(cardinality);
-            store(call, 1, own);
-            call.modifiedSilently(1);
+            // A replica keeps its master's bytes.
+            if (!call.onReplica() || call.fromMaster()) {
+                HyperLogLog own = writable(call, 1, entry);
+                own.cacheCardinality(cardinality);
+                store(call, 1, own);
+                call.modifiedSilently(1);
+            }
             call.out().integer(cardinality);
         } catch (CorruptException corrupt) {
             call.fail(CORRUPT);
@@ -229,7 +242,7 @@ public final class HyperLogLogCommands {
                 }
             }
         } catch (CorruptException corrupt) {
-            call.fail(CORRUPT);
+            failHalfway(call);
             return;
         }
         target.invalidateCache();

@@ -385,6 +385,20 @@ public final class StringCommands {
                 expireAt = Entries.expireAt(present);
             }
         }
+        if (SetOptions.hasTime(options) && call.isDue(expireAt)) {
+            call.stats().expiredKeys++;
+            if (call.peek(1) != null) {
+                remove(call, call.settings().lazyfreeLazyServerDel);
+            }
+        } else {
+            storeAndPropagate(call, valueArg, options, expireAt);
+        }
+        if (!returnsOld) {
+            call.out().ok();
+        }
+    }
+
+    private static void storeAndPropagate(Call call, int valueArg, long options, long expireAt) {
         store(call, 1, valueArg, expireAt);
         if (SetOptions.hasTime(options)) {
             call.notifyOnly(1, NotifyClass.GENERIC, "expire");
@@ -392,13 +406,10 @@ public final class StringCommands {
             if (call.argc() != 5 || !SetOptions.has(options, SetOptions.PXAT)) {
                 propagateSetUntil(call, valueArg, expireAt);
             }
-        } else if (compares) {
+        } else if (SetOptions.has(options, SetOptions.COMPARISON)) {
             propagateSet(call, 1, call.bytes(valueArg), -1, SetOptions.has(options, SetOptions.KEEPTTL));
-        } else if (returnsOld) {
+        } else if (SetOptions.has(options, SetOptions.GET)) {
             propagateWithoutGet(call);
-        }
-        if (!returnsOld) {
-            call.out().ok();
         }
     }
 

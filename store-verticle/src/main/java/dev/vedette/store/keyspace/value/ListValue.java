@@ -76,7 +76,6 @@ public final class ListValue extends PackableValue {
         return ValueType.LIST;
     }
 
-    /** Always {@code quicklist}, as in Redis 7.0. */
     @Override
     public String encoding() {
         return "quicklist";

@@ -602,7 +602,7 @@ public final class StreamValue extends Value {
         long read = group.entriesRead() != StreamGroup.UNKNOWN && !hasDeletedFrom(group.lastId())
                 ? group.entriesRead()
                 : entriesUpTo(group.lastId());
-        return read == StreamGroup.UNKNOWN ? UNKNOWN_LAG : entriesAdded - read;
+        return read == StreamGroup.UNKNOWN ? UNKNOWN_LAG : Math.max(0, entriesAdded - read);
     }
 
     private boolean hasDeletedFrom(StreamId id) {

@@ -60,6 +60,8 @@ class RandomCommandsRedisIT {
     void repliesAndDataAreTheSame(long seed) throws Exception {
         Set<String> unordered = Set.of("SMEMBERS", "SPOP", "SRANDMEMBER", "SINTER", "SUNION", "SDIFF");
         new RandomCommands(COMMANDS_TO_CHOOSE, RandomCommandsRedisIT::argument, unordered)
+                // Redis 7.0 has no listpack encoding for sets.
+                .normalizing(reply -> reply.replace("listpack", "hashtable"))
                 .compare(folder, seed, COMMANDS);
     }
 

@@ -1,11 +1,13 @@
 package dev.vedette.store.family.stream;
 
 import dev.vedette.store.RandomCommands;
+import dev.vedette.syntax.Decimals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +18,8 @@ class RandomCommandsLive {
     private static final List<String> CHANGED_SINCE_7_0 = List.of(
             "XSETID key rising",
             "XSETID key id",
-            "XSETID key rising ENTRIESADDED count MAXDELETEDID id",
+            // A count that only grows: after a lower one, Redis 8.8 reports a negative lag.
+            "XSETID key rising ENTRIESADDED added MAXDELETEDID id",
             "XGROUP CREATECONSUMER key group consumer",
             "XINFO STREAM key",
             "XINFO GROUPS key",
@@ -36,7 +39,15 @@ class RandomCommandsLive {
         List<String> commands = new ArrayList<>(RandomCommandsRedisIT.COMMANDS_TO_CHOOSE);
         commands.addAll(CHANGED_SINCE_7_0);
         String program = Objects.requireNonNull(System.getenv("REDIS8"), "REDIS8 must name the server program");
-        new RandomCommands(commands, new RandomCommandsRedisIT()::argument, Set.of())
+        RandomCommandsRedisIT usual = new RandomCommandsRedisIT();
+        AtomicLong added = new AtomicLong();
+        new RandomCommands(
+                        commands,
+                        (kind, random) -> kind.equals("added")
+                                ? Decimals.bytes(added.addAndGet(10_000))
+                                : usual.argument(kind, random),
+                        Set.of())
+                .normalizing(reply -> reply.replaceAll("(\"lag\"\\s+\\d+\\) \\(integer\\) )-\\d+", "$10"))
                 .compare(program, folder, seed, 6000);
     }
 }
