@@ -3,7 +3,7 @@
 
 Each run is a new JVM without flags. The class cost is the time from exec to exit with one test, minus that of a class
 without a server. The cost of a further test is the time from one test's start to the next, over 100 tests.
-The jars of embedding/ must be built.
+"Ready" is the same difference up to the first test's reply. The jars of embedding/ must be built.
 """
 import argparse
 import os
@@ -14,7 +14,7 @@ import subprocess
 import tempfile
 import time
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, Sequence
 
 HOME = Path(__file__).resolve().parent.parent
 PROJECT = HOME / "bench" / "embedded"
@@ -32,6 +32,7 @@ class Run(NamedTuple):
     seconds: float
     cpu_seconds: float
     intervals_ms: list[float]
+    ready_seconds: list[float]
 
 
 def build(jdk: Path) -> str:
@@ -53,17 +54,29 @@ def children_cpu_seconds() -> float:
     return usage.ru_utime + usage.ru_stime
 
 
-def run(jdk: Path, path: str, name: str, method: str) -> Run:
+def run(jdk: Path, path: str, name: str, method: str, more: Sequence[str] = ()) -> Run:
     command = [str(jdk / "bin" / "java"), "-cp", path, "org.junit.platform.console.ConsoleLauncher", "execute",
-               "--fail-if-no-tests", "--details=summary", f"--select-method=Classes${name}#{method}"]
+               "--fail-if-no-tests", "--details=summary",
+               *(f"--select-method=Classes${each}#{method}" for each in (name, *more))]
     with tempfile.TemporaryDirectory() as directory:
-        began, cpu = time.perf_counter(), children_cpu_seconds()
+        began, epoch, cpu = time.perf_counter(), time.time(), children_cpu_seconds()
         result = subprocess.run(command, cwd=directory, capture_output=True, text=True, timeout=120)
         seconds = time.perf_counter() - began
     if result.returncode != 0:
         raise SystemExit(f"{name} failed:\n{result.stdout}{result.stderr}")
     intervals = [int(nanos) / 1e6 for nanos in re.findall(r"^interval (\d+)", result.stdout, re.MULTILINE)]
-    return Run(seconds, children_cpu_seconds() - cpu, intervals)
+    ready = [int(millis) / 1e3 - epoch for millis in re.findall(r"^ready (\d+)", result.stdout, re.MULTILINE)]
+    return Run(seconds, children_cpu_seconds() - cpu, intervals, ready)
+
+
+def report_sharing(jdk: Path, path: str, rounds: int) -> None:
+    """Print the time from one class's test to the next class's, when six classes share a server."""
+    gaps_ms = []
+    for _ in range(rounds):
+        ready = run(jdk, path, "Shared0", "first", [f"Shared{i}" for i in range(1, 6)]).ready_seconds
+        gaps_ms += [1000 * (later - earlier) for earlier, later in zip(ready, ready[1:])]
+    print(f"\nA further class that shares the server, on JDK 25: median {statistics.median(gaps_ms):.0f} ms,"
+          f" slowest {max(gaps_ms):.0f} ms.")
 
 
 def report(jdk: Path, path: str, names: list[str], rounds: int) -> None:
@@ -74,9 +87,11 @@ def report(jdk: Path, path: str, names: list[str], rounds: int) -> None:
             results.append(run(jdk, path, name, "first"))
     wall = {name: statistics.median(each.seconds for each in results) for name, results in runs.items()}
     cpu = {name: statistics.median(each.cpu_seconds for each in results) for name, results in runs.items()}
+    ready = {name: statistics.median(each.ready_seconds[0] for each in results) for name, results in runs.items()}
     for name in names:
         intervals = run(jdk, path, name, "further").intervals_ms
-        print(f"| {CLASSES[name]} | {version} | {wall[name] - wall[BASELINE]:.2f} s | {cpu[name] - cpu[BASELINE]:.2f} s"
+        print(f"| {CLASSES[name]} | {version} | {ready[name] - ready[BASELINE]:.2f} s"
+              f" | {wall[name] - wall[BASELINE]:.2f} s | {cpu[name] - cpu[BASELINE]:.2f} s"
               f" | {statistics.median(intervals):.1f} ms | {max(intervals):.1f} ms |", flush=True)
 
 
@@ -88,10 +103,11 @@ def main() -> None:
     options = parser.parse_args()
     jdk25 = Path(subprocess.check_output([str(HOME / "scripts" / "jdk25.sh")], text=True).strip())
     path = build(jdk25)
-    print("| Class with | JDK | Class cost | CPU | Further test, median | Further test, slowest |")
-    print("|---|---|---:|---:|---:|---:|")
+    print("| Class with | JDK | Ready | Class cost | CPU | Further test, median | Further test, slowest |")
+    print("|---|---|---:|---:|---:|---:|---:|")
     for jdk in options.jdk or [jdk25, *sorted(Path("/usr/lib/jvm").glob("*-17-*"))[:1]]:
         report(jdk, path, [name for name in CLASSES if re.search(options.only, name)], options.rounds)
+    report_sharing(jdk25, path, options.rounds)
 
 
 if __name__ == "__main__":

@@ -48,7 +48,8 @@
             <id>nested-jars</id><phase>prepare-package</phase>
             <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>
             <configuration>
-              <includeScope>provided</includeScope>
+              <!-- Includes "provided", and JSpecify, whose annotations the map's codec reads at run time. -->
+              <includeScope>compile</includeScope>
               <excludeGroupIds>org.jetbrains</excludeGroupIds>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
@@ -58,6 +59,36 @@
               <prefix>lib</prefix>
               <fileSeparator>/</fileSeparator>
               <pathSeparator>:</pathSeparator>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Ratis shades gRPC, Netty and their native libraries for transports that Vedette replaces with its own.
+           BundledJarsIT checks that the remaining code needs none of them. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>trim-ratis</id><phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <property name="trimmed" value="${project.build.outputDirectory}/META-INF/vedette/lib/ratis-thirdparty-misc.jar"/>
+                <delete file="${trimmed}"/>
+                <zip destfile="${trimmed}" filesonly="true" level="9" modificationtime="${project.build.outputTimestamp}">
+                  <zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}">
+                    <include name="META-INF/LICENSE*"/>
+                    <include name="META-INF/NOTICE*"/>
+                    <include name="**/com/codahale/**"/>
+                    <include name="**/com/google/common/**"/>
+                    <include name="**/com/google/protobuf/*"/>
+                    <include name="**/io/netty/buffer/*"/>
+                    <include name="**/io/netty/util/**"/>
+                    <exclude name="**/common/graph/"/>
+                    <exclude name="**/common/reflect/"/>
+                  </zipfileset>
+                </zip>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -14,7 +14,8 @@
 
   <properties>
     <spring.version>7.0.11</spring.version>
-    <skipTests>false</skipTests>
+    <maven.test.skip>false</maven.test.skip>
+    <skipTests>${maven.test.skip}</skipTests>
   </properties>
 
   <dependencies>

@@ -32,6 +32,8 @@ final class Classes {
         @Test
         void first() throws IOException {
             write();
+            System.out.print("ready ");
+            System.out.println(System.currentTimeMillis());
         }
 
         @RepeatedTest(101)
@@ -86,6 +88,19 @@ final class Classes {
 
     @VedetteTest(replicas = 2, sentinels = 3)
     static class VedetteGroup extends VedetteServer {}
+
+    @VedetteTest(shared = true)
+    static class Shared0 extends VedetteServer {}
+
+    static class Shared1 extends Shared0 {}
+
+    static class Shared2 extends Shared0 {}
+
+    static class Shared3 extends Shared0 {}
+
+    static class Shared4 extends Shared0 {}
+
+    static class Shared5 extends Shared0 {}
 
     abstract static class Peer extends Base {
         @BeforeEach

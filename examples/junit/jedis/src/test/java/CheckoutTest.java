@@ -9,15 +9,16 @@ import redis.clients.jedis.JedisSentinelPool;
 class CheckoutTest {
     @Test
     void keepsTheCartThroughAFailover(VedetteDeployment redis) {
-        try (var pool = new JedisSentinelPool(redis.masterName(), redis.sentinelAddresses())) {
-            try (var jedis = pool.getResource()) {
-                jedis.rpush("cart", "book");
-            }
-            redis.master().kill();
-            redis.awaitFailover();
-            try (var jedis = pool.getResource()) {
-                assertEquals("book", jedis.lpop("cart"));
-            }
+        try (var pool = new JedisSentinelPool(redis.masterName(), redis.sentinelAddresses());
+                var jedis = pool.getResource()) {
+            jedis.rpush("cart", "book");
+        }
+        redis.awaitReplication();
+        redis.master().kill();
+        redis.awaitFailover();
+        try (var pool = new JedisSentinelPool(redis.masterName(), redis.sentinelAddresses());
+                var jedis = pool.getResource()) {
+            assertEquals("book", jedis.lpop("cart"));
         }
     }
 }

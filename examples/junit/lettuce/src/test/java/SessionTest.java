@@ -45,6 +45,7 @@ class SessionTest {
     @Test
     void aPausedMasterTimesOutAndIsReplaced(VedetteDeployment redis) {
         commands.set("session", "alice");
+        redis.awaitReplication();
         VedetteNode master = redis.master();
         master.pause();
         connection.setTimeout(Duration.ofMillis(200));

@@ -26,6 +26,7 @@ class CounterTest {
         api.incr("visits")
                 // The deployment's methods block, so they must not run on an event loop.
                 .compose(first -> vertx.executeBlocking(() -> {
+                    redis.awaitReplication();
                     redis.master().kill();
                     return redis.awaitFailover();
                 }))

@@ -80,10 +80,17 @@ public interface VedetteDeployment extends AutoCloseable {
      */
     URI sentinelUri();
 
-    /** Returns the {@code spring.data.redis.*} properties for Spring Boot. They use the sentinels or shards, if there are any. */
+    /**
+     * Returns the {@code spring.data.redis.*} properties for Spring Boot. They use the sentinels or shards, if there are any.
+     * A URL, sentinels or cluster nodes that the application configures take precedence over them, so use {@code
+     * VedetteTest} for an application that has Redis settings.
+     */
     Map<String, String> springProperties();
 
-    /** Returns the {@code quarkus.redis.*} properties for Quarkus. They use the sentinels or shards, if there are any. */
+    /**
+     * Returns the {@code quarkus.redis.*} properties for Quarkus. They use the sentinels or shards, if there are any. In a
+     * Quarkus test resource, they also replace the application's named clients, client types, credentials and TLS.
+     */
     Map<String, String> quarkusProperties();
 
     /**
@@ -116,6 +123,17 @@ public interface VedetteDeployment extends AutoCloseable {
      * @throws VedetteException after the {@linkplain VedetteOptions#setTimeout timeout}, naming the unmet condition
      */
     void awaitStable();
+
+    /**
+     * Waits until the replicas have applied every write that their masters acknowledged before this call. Replication is
+     * asynchronous, so call it between a write and a fault that the write must survive. Replicas that are killed, paused
+     * or partitioned from their master are not waited for.
+     *
+     * @throws VedetteException after the {@linkplain VedetteOptions#setTimeout timeout}, naming the unmet condition
+     */
+    default void awaitReplication() {
+        awaitStable();
+    }
 
     /**
      * Advances the clock that every server uses for its data: expiry of keys and hash fields, idle times, stream IDs

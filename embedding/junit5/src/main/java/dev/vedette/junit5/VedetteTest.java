@@ -27,9 +27,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * </pre>
  *
  * <p>The deployment is injected into parameters and unassigned fields of its type; {@link VedetteUri} injects its URI.
- * A Spring test context receives its {@linkplain VedetteDeployment#springProperties properties}.
+ * In a Spring test context, the deployment replaces the Redis servers that the application configures. A client bean
+ * that still points at another server fails the start of the context.
  *
- * <p>The deployment is {@linkplain VedetteDeployment#reset reset} before each test and its {@code BeforeEach} methods.
+ * <p>By default, the deployment is {@linkplain #reset reset} before each test and its {@code BeforeEach} methods.
  * Nested classes share it unless they have their own annotation. Classes can run in parallel; tests that share a
  * deployment run one at a time.
  */
@@ -72,4 +73,13 @@ public @interface VedetteTest {
 
     /** Where the nodes run. */
     LaunchMode launchMode() default LaunchMode.AUTO;
+
+    /** When the data is deleted. */
+    ResetMode reset() default ResetMode.BEFORE_EACH_TEST;
+
+    /**
+     * Whether later classes with an equal annotation reuse the deployment, and with it Spring's cached context. It is
+     * then closed at the end of the test run. Classes that run at the same time get separate deployments.
+     */
+    boolean shared() default false;
 }

@@ -2,21 +2,28 @@ package dev.vedette.junit5;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Builds each example with Maven in an empty directory. The artifacts come from {@code target/repository}, where the POM
@@ -30,43 +37,88 @@ class ExamplesIT {
     /** Allows for downloading Spring Boot. */
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(5);
 
+    @TempDir
+    Path directory;
+
     @ParameterizedTest
     @CsvSource({"jedis, 17, 1", "jedis, 25, 1", "lettuce, 25, 2", "vertx, 25, 1", "spring-boot, 17, 2"})
-    void passes(String example, int jdk, int tests, @TempDir Path directory) throws IOException {
+    void passes(String example, int jdk, int tests) throws IOException {
+        assertTotals(tests, 0, build(EXAMPLES.resolve(example), jdk, "SPRING_DATA_REDIS_URL", "test"));
+        if (example.equals("jedis")) {
+            String report =
+                    Files.readString(directory.resolve("project/target/surefire-reports/TEST-CheckoutTest.xml"));
+            assertTrue(report.contains("vedette-embedded-"), "The report must list the class path");
+            for (String library : List.of("/io/vertx/", "/io/netty/", "/com/hazelcast/", "/vedette-vertx/")) {
+                assertEquals(-1, report.indexOf(library), library + " is on the application's class path");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Pboot3", "-P!boot3"})
+    void springBootIgnoresTheApplicationsServers(String profile) throws IOException {
+        assertTotals(37, 0, build(Path.of("applications/spring-settings"), 25, "DECOY_URL", profile, "test"));
+    }
+
+    @Test
+    void quarkusIgnoresTheApplicationsServersAndRefusesTheAnnotation() throws IOException {
+        String output = build(
+                Path.of("applications/quarkus-settings"),
+                25,
+                "QUARKUS_REDIS_JOBS_HOSTS",
+                "-Dmaven.test.failure.ignore",
+                "test");
+        assertTotals(2, 1, output);
+        assertTrue(output.contains("@VedetteTest cannot configure Quarkus"), output);
+    }
+
+    private static void assertTotals(int tests, int errors, String output) {
+        assertTrue(
+                output.contains("Tests run: " + tests + ", Failures: 0, Errors: " + errors + ", Skipped: 0\n"), output);
+    }
+
+    /** Returns Maven's output. The given variable and {@code DECOY_URL} name a server that must receive no connection. */
+    private String build(Path source, int jdk, String variable, String... arguments) throws IOException {
         Optional<Path> home = jdk == 17 ? jdk17() : Optional.of(Path.of(System.getProperty("java.home")));
         assumeTrue(home.isPresent(), "No JDK 17 in /usr/lib/jvm; set JAVA17_HOME");
-        Path project = directory.resolve(example);
-        copy(EXAMPLES.resolve(example), project);
+        Path project = directory.resolve("project");
+        copy(source, project);
+        List<Object> command =
+                new ArrayList<>(List.of("-B", "-ntp", "-gs", settings(), "-Dmaven.repo.local=" + REPOSITORY));
+        command.addAll(List.of(arguments));
+        try (ServerSocketChannel decoy = ServerSocketChannel.open()) {
+            decoy.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
+                    .configureBlocking(false);
+            String url = "redis://127.0.0.1:" + decoy.socket().getLocalPort();
+            Program maven = Program.of("mvn", command.toArray())
+                    .in(project)
+                    .env("DECOY_URL", url)
+                    .env(variable, url)
+                    .env("JAVA_HOME", home.orElseThrow().toString())
+                    .env("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+            try (RunningProgram build = maven.start()) {
+                await().atMost(BUILD_LIMIT).until(() -> !build.isAlive());
+                String output = build.out() + build.err();
+                assertNull(decoy.accept(), "The decoy received a connection\n" + output);
+                assertEquals(0, build.awaitExit(), output);
+                return output;
+            }
+        }
+    }
+
+    private Path settings() throws IOException {
         Path cache =
                 Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
         String repository = "<id>cache</id><url>" + cache.toUri() + "</url>"
                 + "<releases><checksumPolicy>ignore</checksumPolicy></releases>"
                 + "<snapshots><enabled>false</enabled></snapshots>";
-        Path settings = Files.writeString(directory.resolve("settings.xml"), """
+        return Files.writeString(directory.resolve("settings.xml"), """
                 <settings><profiles><profile>
                   <activation><activeByDefault>true</activeByDefault></activation>
                   <repositories><repository>%1$s</repository></repositories>
                   <pluginRepositories><pluginRepository>%1$s</pluginRepository></pluginRepositories>
                 </profile></profiles></settings>
                 """.formatted(repository));
-
-        Program maven = Program.of("mvn", "-B", "-ntp", "-gs", settings, "-Dmaven.repo.local=" + REPOSITORY, "test")
-                .in(project)
-                .env("JAVA_HOME", home.orElseThrow().toString())
-                .env("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-        try (RunningProgram build = maven.start()) {
-            await().atMost(BUILD_LIMIT).until(() -> !build.isAlive());
-            String output = build.out() + build.err();
-            assertEquals(0, build.awaitExit(), output);
-            assertTrue(output.contains("Tests run: " + tests + ", Failures: 0, Errors: 0, Skipped: 0\n"), output);
-        }
-        if (example.equals("jedis")) {
-            String report = Files.readString(project.resolve("target/surefire-reports/TEST-CheckoutTest.xml"));
-            assertTrue(report.contains("vedette-embedded-"), "The report must list the class path");
-            for (String library : List.of("/io/vertx/", "/io/netty/", "/com/hazelcast/", "/vedette-vertx/")) {
-                assertEquals(-1, report.indexOf(library), library + " is on the application's class path");
-            }
-        }
     }
 
     private static Optional<Path> jdk17() throws IOException {

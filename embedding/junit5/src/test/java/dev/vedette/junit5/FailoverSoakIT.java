@@ -27,6 +27,7 @@ class FailoverSoakIT {
             try (Jedis jedis = pool.getResource()) {
                 assertEquals(1, jedis.incr("count"));
             }
+            redis.awaitReplication();
             redis.master().kill();
             redis.awaitFailover();
             VedetteNode replica = redis.replicas().stream()

@@ -47,7 +47,7 @@ class ShardsIT {
     @Test
     void anIsolatedMasterIsReplaced(VedetteDeployment redis) {
         writeToEmptyShards(redis);
-        redis.awaitStable();
+        redis.awaitReplication();
         VedetteNode old = redis.masterOf("c");
         old.partition();
         VedetteNode promoted = redis.awaitFailover();

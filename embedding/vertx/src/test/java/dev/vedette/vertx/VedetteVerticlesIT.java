@@ -11,6 +11,8 @@ import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +84,15 @@ class VedetteVerticlesIT {
         vertx.deployVerticle(VedetteVerticles.server(options)).await();
         assertFails("already listens", vertx.deployVerticle(VedetteVerticles.server(options)));
         assertFails("nonsense", vertx.deployVerticle(VedetteVerticles.server(options.addConfig("nonsense"))));
+    }
+
+    /** Otherwise the application's clients would reach that other server. */
+    @Test
+    void refusesThePortOfAnotherServer() throws IOException {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            ServerOptions options = options("server").setPort(other.getLocalPort());
+            assertFails(Integer.toString(other.getLocalPort()), vertx.deployVerticle(VedetteVerticles.server(options)));
+        }
     }
 
     private static void assertFails(String part, Future<String> deployment) {

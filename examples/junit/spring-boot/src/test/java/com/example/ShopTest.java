@@ -19,6 +19,7 @@ class ShopTest {
     @Test
     void keepsTheStockThroughAFailover(VedetteDeployment redis) {
         template.opsForValue().set("stock", "3");
+        redis.awaitReplication();
         redis.master().kill();
         redis.awaitFailover();
         assertEquals(2, template.opsForValue().decrement("stock"));

@@ -185,7 +185,10 @@ public final class HostedDeployment implements VedetteDeployment {
 
     @Override
     public Map<String, String> quarkusProperties() {
-        return clientSettings().quarkus(master());
+        boolean hasUsers = options.getServerConfig().stream()
+                .flatMap(String::lines)
+                .anyMatch(line -> line.matches("(?i)\\s*(user|aclfile|requirepass)\\s.*"));
+        return QuarkusOverrides.of(clientSettings().quarkus(master()), QuarkusOverrides.configuredNames(), hasUsers);
     }
 
     private ClientSettings clientSettings() {
@@ -234,6 +237,11 @@ public final class HostedDeployment implements VedetteDeployment {
         await("check-stable", "The deployment is not stable");
     }
 
+    @Override
+    public void awaitReplication() {
+        await("check-replication", "The replicas have not received all writes");
+    }
+
     /** Repeats a check until it passes, and returns the master. */
     private VedetteNode await(String check, String failure) {
         long deadline = System.nanoTime() + options.getTimeout().toNanos();
@@ -270,6 +278,11 @@ public final class HostedDeployment implements VedetteDeployment {
     public synchronized void reset() {
         advanced = Duration.ZERO;
         call("reset");
+    }
+
+    /** Like {@link #reset}, but keeps the data and the clock, and fails rather than recreate the nodes. */
+    public void recover() {
+        call("recover");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.vedette.embedded.impl;
 
 import dev.vedette.embedded.VedetteException;
 import java.io.FileNotFoundException;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.zip.ZipFile;
@@ -38,42 +41,58 @@ final class RuntimeLoader extends ClassLoader {
 
     private static @Nullable RuntimeLoader shared;
 
-    private final List<JarFile> jars;
+    private final List<JarFile> jars = openJars(false);
+    /** The jar that last supplied a class of each package. */
+    private final Map<String, JarFile> jarByPackage = new ConcurrentHashMap<>();
+    /** A third of the bytes, which only quorum mode and cluster mode need. */
+    private @Nullable List<JarFile> ratisJars;
 
-    private RuntimeLoader(List<JarFile> jars) {
+    private RuntimeLoader() {
         super("vedette", getPlatformClassLoader());
-        this.jars = jars;
     }
 
     static synchronized RuntimeLoader shared() {
         if (shared == null) {
-            try {
-                shared = new RuntimeLoader(openJars());
-            } catch (IOException e) {
-                throw new VedetteException(
-                        "Cannot unpack Vedette's jars to " + System.getProperty("java.io.tmpdir") + ": " + e
-                                + ". Set java.io.tmpdir to a writable directory with free space.",
-                        e);
-            }
+            shared = new RuntimeLoader();
         }
         return shared;
     }
 
-    private static List<JarFile> openJars() throws IOException {
+    private synchronized List<JarFile> jarsFor(String path) {
+        if (!path.contains("ratis")) {
+            return jars;
+        }
+        if (ratisJars == null) {
+            ratisJars = openJars(true);
+            ratisJars.addAll(jars);
+        }
+        return ratisJars;
+    }
+
+    private static List<JarFile> openJars(boolean ratis) {
         List<JarFile> jars = new ArrayList<>();
         try (InputStream index = bundled("classpath")) {
             for (String name : new String(index.readAllBytes(), StandardCharsets.UTF_8)
                     .strip()
                     .split(":")) {
-                jars.add(open(name));
+                if (name.contains("ratis") == ratis) {
+                    jars.add(open(name));
+                }
             }
+            return jars;
         } catch (IOException e) {
             for (JarFile jar : jars) {
-                jar.close();
+                try {
+                    jar.close();
+                } catch (IOException second) {
+                    e.addSuppressed(second);
+                }
             }
-            throw e;
+            throw new VedetteException(
+                    "Cannot unpack Vedette's jars to " + System.getProperty("java.io.tmpdir") + ": " + e
+                            + ". Set java.io.tmpdir to a writable directory with free space.",
+                    e);
         }
-        return jars;
     }
 
     /** Opens a temporary copy of a nested jar. The OS deletes the copy even if the JVM is killed. */
@@ -81,7 +100,7 @@ final class RuntimeLoader extends ClassLoader {
         Path copy = Files.createTempFile("vedette-", ".jar");
         try {
             try (InputStream in = bundled(name);
-                    OutputStream out = Files.newOutputStream(copy)) {
+                    OutputStream out = new FileOutputStream(copy.toFile(), true)) {
                 in.transferTo(out);
             }
             return new JarFile(copy.toFile(), false, ZipFile.OPEN_READ | ZipFile.OPEN_DELETE, Runtime.version());
@@ -99,12 +118,30 @@ final class RuntimeLoader extends ClassLoader {
         return in;
     }
 
+    /** Skips the parent, and its exception, for a package that is known to be bundled. */
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (!jarByPackage.containsKey(packageOf(name))) {
+            return super.loadClass(name, resolve);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
+        }
+    }
+
+    private static String packageOf(String className) {
+        return className.substring(0, className.lastIndexOf('.') + 1);
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         String path = name.replace('.', '/').concat(".class");
-        for (JarFile jar : jars) {
+        JarFile likely = jarByPackage.get(packageOf(name));
+        for (JarFile jar : likely != null && likely.getJarEntry(path) != null ? List.of(likely) : jarsFor(path)) {
             JarEntry entry = jar.getJarEntry(path);
             if (entry != null) {
+                jarByPackage.put(packageOf(name), jar);
                 try (InputStream in = jar.getInputStream(entry)) {
                     byte[] bytes = in.readNBytes((int) entry.getSize());
                     return defineClass(name, bytes, 0, bytes.length);
@@ -125,7 +162,7 @@ final class RuntimeLoader extends ClassLoader {
     @Override
     protected Enumeration<URL> findResources(String name) {
         List<URL> found = new ArrayList<>();
-        for (JarFile jar : jars) {
+        for (JarFile jar : jarsFor(name)) {
             JarEntry entry = jar.getJarEntry(name);
             if (entry != null) {
                 found.add(url(jar, entry));

@@ -1,17 +1,16 @@
 package dev.vedette.junit5.impl;
 
 import dev.vedette.embedded.VedetteDeployment;
-import dev.vedette.embedded.VedetteOptions;
+import dev.vedette.embedded.impl.HostedDeployment;
+import dev.vedette.junit5.ResetMode;
 import dev.vedette.junit5.VedetteTest;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** The deployment of one annotated test class. It starts on first use. Thread-safe. */
+/** One annotated test class's use of a deployment. It applies the class's {@link ResetMode}. Thread-safe. */
 final class ClassDeployment {
 
     /** Static, because Spring identifies a test only by its class and cannot reach JUnit's store. */
@@ -19,10 +18,12 @@ final class ClassDeployment {
 
     private final VedetteTest annotation;
     private final Semaphore exclusive = new Semaphore(1);
-    private @Nullable VedetteDeployment deployment;
+    private final PooledDeployment pooled;
+    private boolean prepared;
 
     private ClassDeployment(VedetteTest annotation) {
         this.annotation = annotation;
+        this.pooled = PooledDeployment.take(annotation);
     }
 
     /** Returns the annotation of the class or a superclass, which may be a meta-annotation. */
@@ -49,36 +50,37 @@ final class ClassDeployment {
                         .orElse(enclosing));
     }
 
-    /** Closes the class's deployment, if it has one. */
+    /** Releases the class's deployment, if it has one. */
     static void close(Class<?> owner) {
         ClassDeployment open = OPEN.remove(owner);
         if (open != null) {
-            open.close();
+            open.pooled.release();
         }
     }
 
-    private synchronized void close() {
-        if (deployment != null) {
-            deployment.close();
-        }
+    PooledDeployment pooled() {
+        return pooled;
     }
 
+    /** The first call starts the deployment, or cleans up after the class that used it before. */
     synchronized VedetteDeployment get() {
-        if (deployment == null) {
-            deployment = VedetteDeployment.start(new VedetteOptions()
-                    .setReplicas(annotation.replicas())
-                    .setSentinels(annotation.sentinels())
-                    .setShards(annotation.shards())
-                    .setWriteQuorum(annotation.writeQuorum())
-                    .setPassword(annotation.password())
-                    .setMasterName(annotation.masterName())
-                    .setDownAfter(Duration.ofMillis(annotation.downAfterMillis()))
-                    .setTimeout(Duration.ofMillis(annotation.timeoutMillis()))
-                    .addServerConfig(annotation.serverConfig())
-                    .addSentinelConfig(annotation.sentinelConfig())
-                    .setLaunchMode(annotation.launchMode()));
+        if (!prepared && pooled.isStarted()) {
+            restore(pooled.get(), annotation.reset() != ResetMode.NEVER);
         }
-        return deployment;
+        prepared = true;
+        return pooled.get();
+    }
+
+    void prepareTest() {
+        restore(get(), annotation.reset() == ResetMode.BEFORE_EACH_TEST);
+    }
+
+    private static void restore(VedetteDeployment deployment, boolean deleteData) {
+        if (deleteData) {
+            deployment.reset();
+        } else {
+            ((HostedDeployment) deployment).recover();
+        }
     }
 
     /** Waits until no other test uses the deployment. */

@@ -3,20 +3,26 @@ package dev.vedette.junit5.impl;
 import dev.vedette.embedded.VedetteDeployment;
 import java.lang.reflect.Parameter;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** The extension behind {@link dev.vedette.junit5.VedetteTest}. */
 public final class VedetteExtension
-        implements BeforeAllCallback,
+        implements ExecutionCondition,
+                BeforeAllCallback,
                 TestInstancePostProcessor,
                 BeforeEachCallback,
                 AfterEachCallback,
@@ -25,8 +31,40 @@ public final class VedetteExtension
 
     private static final Namespace NAMESPACE = Namespace.create(VedetteExtension.class);
 
+    private static final Set<String> QUARKUS_TESTS = Set.of(
+            "io.quarkus.test.junit.QuarkusTestExtension",
+            "io.quarkus.test.junit.QuarkusIntegrationTestExtension",
+            "io.quarkus.test.junit.QuarkusMainTestExtension");
+
+    /** Rejects Quarkus tests. Conditions run before any extension can start the application. */
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        for (ExtendWith extensions :
+                AnnotationSupport.findRepeatableAnnotations(context.getTestClass(), ExtendWith.class)) {
+            for (Class<?> extension : extensions.value()) {
+                if (QUARKUS_TESTS.contains(extension.getName())) {
+                    throw new ExtensionConfigurationException(
+                            "@VedetteTest cannot configure Quarkus, so the application would"
+                                    + " use its own Redis server. Remove the annotation, and return"
+                                    + " VedetteDeployment.quarkusProperties() from a QuarkusTestResourceLifecycleManager.");
+                }
+            }
+        }
+        return ConditionEvaluationResult.enabled("Not a Quarkus test");
+    }
+
+    /** Closes the shared deployments at the end of the run. */
+    @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource.
+    private static final class EndOfRun implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() {
+            PooledDeployment.closeIdle();
+        }
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) throws IllegalAccessException {
+        context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(EndOfRun.class, key -> new EndOfRun());
         VedetteDeployment deployment = deploymentOf(context).get();
         context.getStore(NAMESPACE).put(context.getUniqueId(), (Injected) () -> deployment);
         Injection.setFields(context.getRequiredTestClass(), null, deployment);
@@ -48,7 +86,7 @@ public final class VedetteExtension
         shared.acquire();
         context.getStore(NAMESPACE).put(context.getUniqueId(), shared);
         VedetteDeployment deployment = shared.get();
-        deployment.reset();
+        shared.prepareTest();
         // The previous test may have caused a failover, which changes the master's URI.
         for (Object instance : context.getRequiredTestInstances().getAllInstances()) {
             if (owner(contextOf(instance.getClass(), context)).equals(owner(context))) {

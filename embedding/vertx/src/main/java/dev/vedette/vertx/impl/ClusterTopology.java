@@ -78,13 +78,8 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
     void check(List<Node> masters) throws IOException {
         List<Member> view = newestView();
         require(view.size() == servers.size(), masters.getFirst(), "does not know all servers");
-        for (Member master :
-                view.stream().filter(member -> masters.contains(member.server)).toList()) {
-            List<Node> shard = view.stream()
-                    .filter(member -> member.equals(master) || member.masterId.equals(master.id))
-                    .map(Member::server)
-                    .toList();
-            new Topology(plan, shard, List.of(), partitions).checkReplication(master.server);
+        for (Node master : masters) {
+            shardOf(master, view).checkReplication(master);
         }
         for (Member member : view) {
             Node server = member.server;
@@ -102,6 +97,23 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
                         "is still listed as loading");
             }
         }
+    }
+
+    /** Returns a master and its replicas. */
+    Topology shardOf(Node master) throws IOException {
+        return shardOf(master, newestView());
+    }
+
+    private Topology shardOf(Node master, List<Member> view) {
+        List<String> ids = view.stream()
+                .filter(member -> member.server.equals(master))
+                .map(Member::id)
+                .toList();
+        List<Node> shard = view.stream()
+                .filter(member -> ids.contains(member.id) || ids.contains(member.masterId))
+                .map(Member::server)
+                .toList();
+        return new Topology(plan, shard, List.of(), partitions);
     }
 
     private static List<Node> mastersIn(List<Member> view) {

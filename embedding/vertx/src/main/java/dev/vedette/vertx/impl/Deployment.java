@@ -1,6 +1,5 @@
 package dev.vedette.vertx.impl;
 
-import dev.vedette.store.StoreServer;
 import dev.vedette.store.keyspace.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -105,7 +104,6 @@ final class Deployment {
             sentinel.writeConfig(plan.sentinelText(sentinel, servers, sentinels));
         }
         master.start();
-        StoreServer.loadCommands(); // in parallel with the master's thread, which is loading Vert.x
         master.awaitStarted(deadline);
         start(servers.subList(1, servers.size()), deadline);
         if (plan.isCluster()) {
@@ -213,26 +211,48 @@ final class Deployment {
         checkStable(masters);
     }
 
+    /** Checks that the reachable replicas have reached the current offsets of their masters. */
+    void checkReplication() throws IOException {
+        for (Node master : masters()) {
+            (plan.isCluster() ? cluster.shardOf(master) : topology).checkLinks(master);
+        }
+    }
+
     void setClockOffset(long millis) {
         clockOffsetMillis.set(millis);
     }
 
-    void reset() throws IOException {
-        setClockOffset(0);
+    /** Heals, resumes and restarts the nodes, and waits until the deployment is stable. */
+    void recover() throws IOException {
+        endFaults();
+        awaitStable(plan.deadline());
+    }
+
+    private void endFaults() throws IOException {
         for (Node node : nodes()) {
             partitions.heal(node.port());
             node.resume();
         }
+        restart(nodes().stream().filter(node -> !node.isRunning()).toList());
+    }
+
+    private void awaitStable(Deadline deadline) throws IOException {
         try {
-            restart(nodes().stream().filter(node -> !node.isRunning()).toList());
+            checkStable(stableMasters);
+        } catch (IOException changed) {
+            await(this::checkStable, deadline);
+        }
+    }
+
+    void reset() throws IOException {
+        setClockOffset(0);
+        try {
+            endFaults();
             if (sentinels.isEmpty() && !plan.isCluster()) {
                 restoreRoles();
             }
-            Deadline deadline = new Deadline(Math.min(plan.timeoutMillis(), RECOVERY_MILLIS_MAX));
-            try {
-                checkStable(stableMasters);
-            } catch (IOException changed) {
-                await(this::checkStable, deadline);
+            if (nodes().size() > 1 || plan.isCluster()) {
+                awaitStable(new Deadline(Math.min(plan.timeoutMillis(), RECOVERY_MILLIS_MAX)));
             }
             for (Node master : stableMasters) {
                 flush(master);

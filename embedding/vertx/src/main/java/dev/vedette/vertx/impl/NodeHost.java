@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  *   open NAME=VALUE...                               each node's port and directory; see {@link Plan}
  *   masters                                          the port of each shard's master
  *   master-of KEY                                    port
- *   check-stable, check-failover                     master's port, unmet condition or empty string
+ *   check-stable, check-failover, check-replication  master's port, unmet condition or empty string
  *   is-running PORT                                  true or false
  *   kill, shutdown, restart, pause, resume, heal PORT
  *   partition PORT,PORT... PORT,PORT...
  *   set-clock-offset MILLISECONDS
- *   reset, close
+ *   reset, recover, close
  * </pre>
  */
 public final class NodeHost implements UnaryOperator<List<String>> {
@@ -34,6 +34,7 @@ public final class NodeHost implements UnaryOperator<List<String>> {
     /** @param loggers returns the logger with a given name */
     public NodeHost(Function<String, System.Logger> loggers) {
         this.loggers = loggers;
+        ClassPreloader.start();
     }
 
     @Override
@@ -50,7 +51,7 @@ public final class NodeHost implements UnaryOperator<List<String>> {
                 case "master-of" ->
                     List.of(Integer.toString(
                             deployment().masterOf(arguments.getFirst()).port()));
-                case "check-stable", "check-failover" -> check(name.equals("check-failover"));
+                case "check-stable", "check-failover", "check-replication" -> check(name);
                 case "is-running" ->
                     List.of(Boolean.toString(node(arguments.getFirst()).isRunning()));
                 default -> {
@@ -74,13 +75,13 @@ public final class NodeHost implements UnaryOperator<List<String>> {
         return reply;
     }
 
-    private List<String> check(boolean failover) {
+    private List<String> check(String name) {
         String problem = "";
         try {
-            if (failover) {
-                deployment().checkFailover();
-            } else {
-                deployment().checkStable();
+            switch (name) {
+                case "check-failover" -> deployment().checkFailover();
+                case "check-replication" -> deployment().checkReplication();
+                default -> deployment().checkStable();
             }
         } catch (IOException unmet) {
             problem = String.valueOf(unmet.getMessage());
@@ -100,6 +101,7 @@ public final class NodeHost implements UnaryOperator<List<String>> {
             case "partition" -> partition(arguments.get(0), arguments.get(1));
             case "set-clock-offset" -> deployment().setClockOffset(Long.parseLong(arguments.getFirst()));
             case "reset" -> deployment().reset();
+            case "recover" -> deployment().recover();
             case "close" -> close();
             default -> throw new IllegalArgumentException("Unknown request " + name);
         }
