@@ -1,10 +1,13 @@
-// Cluster mode: the slot map, each shard's memory and load, and the migrations in progress.
+// Cluster mode: the slot map, the voters, each shard's memory and load, and the migrations in progress.
 import {localized, t} from './i18n.js';
 import {now} from './live.js';
+import {ClusterOperations} from './operating/cluster-operations.js';
 import {badge, share, table} from './operating/parts.js';
 import {h} from './preact.js';
 import {href} from './route.js';
 import {total} from './series.js';
+import {may} from './session.js';
+import {Voters} from './voters.js';
 import {ago, bytes, count, SERIES_COLOURS} from './words.js';
 
 /** @import {Cluster, Migration, Shard, State} from './types.js' */
@@ -51,12 +54,15 @@ export function ClusterCard({state, cluster}) {
     const others = row.members.filter(id => id !== row.master);
     return `${others.filter(id => state.nodes.get(id)?.silent === false).length} / ${others.length}`;
   };
+  const impaired = state.families.some(group => group.level === 'alert' && shards.some(shard => shard.master === group.master));
   return h('section', {class: 'panel cluster'},
-    h('div', {class: 'panelhead'}, h('h2', null, t('ui.cluster')), badge(...STATES[cluster.state]),
+    h('div', {class: 'panelhead'}, h('h2', null, t('ui.cluster')), impaired && cluster.state === 'ok' ? badge('alert', t('ui.partly-down')) : badge(...STATES[cluster.state]),
       h('span', {class: 'hint'}, t('ui.n-shards-assigned-16', {shards: shards.length, assigned: count(cluster.assignedSlots)}))),
+    may('operator') && h(ClusterOperations, {state, cluster}),
     h('div', {class: 'slotmap', role: 'img', 'aria-label': t('ui.slots-by-shard')},
       shards.flatMap(shard => shard.slots.map(range => h('i', {title: `${rangesText([range])}: ${shard.master}`, style: {...position(range), background: shard.colour}}))),
       cluster.migrations.flatMap(movingRanges).map(range => h('i', {class: 'moving', style: position(range)}))),
+    h(Voters, {state, cluster}),
     table('shards', shards, [
       [t('ui.shard'), (/** @type {ShardRow} */ row) =>
         [h('i', {class: 'swatch', style: {background: row.colour}}), h('a', {href: href('overview', row.master)}, row.master || '–')], 'lead'],

@@ -78,7 +78,7 @@ export function FailoverCard({failovers}) {
     h('p', {class: 'outcome'},
       h('span', {id: 'failover-time'}, failover.milestones.switched ? t('ui.new-master-after-time', {time: seconds(total)}) : t('ui.so-far-time', {time: seconds(total)})), ' ',
       !failover.running && failover.writersMillis >= 0
-        && h('span', {id: 'failover-writers'}, t('ui.writes-unavailable-for-up', {time: seconds(failover.writersMillis)})), ' ',
+        && h('span', {id: 'failover-writers'}, t('failover.outage', {seconds: (Math.floor(failover.writersMillis / 100) / 10).toFixed(1)})), ' ',
       failover.lostWrites > 0 && h('span', {id: 'failover-lost'}, t('failover.lost', {writes: count(failover.lostWrites)}))),
     h(Steps, {failover}),
     h(Timeline, {key: failover.number, failover}));

@@ -48,7 +48,8 @@ export function Quorum({state, group}) {
   const blocked = state.conditions.find(condition => condition.code === 'quorum-blocked' && group.members.includes(condition.nodes[0]));
   const members = inSyncSet(info);
   const number = (/** @type {string} */ field) => count(Number(info[field] ?? -1));
-  const status = info.quorum_status === 'ok' && voters?.majority === '0' ? ['warn', t('ui.no-voter-majority')] : STATUS[info.quorum_status];
+  const code = info.quorum_status === 'ok' && blocked ? 'blocked' : info.quorum_status;
+  const status = code === 'ok' && voters?.majority === '0' ? ['warn', t('ui.no-voter-majority')] : STATUS[code];
   return h('section', {class: 'panel', id: 'quorum'},
     h('div', {class: 'panelhead'}, h('h2', null, t('ui.quorum-mode')), badge(...(/** @type {[string, string]} */ (status) ?? ['alert', t('ui.no-master-reachable')]))),
     facts([

@@ -2,6 +2,7 @@
 import {localized, t} from './i18n.js';
 import {ShellConnection} from './shell-connection.js';
 import {commandOf, suggestions, Suggestions, Syntax, useCommands} from './shell-help.js';
+import {sendFollowing} from './shell-redirects.js';
 import {ROLE} from './words.js';
 
 const {h} = window.preact;
@@ -10,13 +11,16 @@ const {useEffect, useRef, useState} = window.preactHooks;
 const ENTRIES_MAX = 100;
 // Kept while the page lives, so that looking at another view loses nothing. The node stays until the user takes another:
 // a prompt that moves by itself would send what is half typed to the wrong place.
-const kept = {entries: [], lines: [], node: '', role: '', connection: null};
+const kept = {entries: [], lines: [], node: '', role: '', connection: null, moved: null};
 
 addEventListener('pagehide', () => kept.connection?.close());
 
 function connect(login, db = 0) {
   kept.connection?.close();
-  kept.connection = new ShellConnection(kept.node, login, db);
+  const {moved} = kept;
+  kept.moved = null;
+  kept.connection = moved?.node === kept.node ? moved : new ShellConnection(kept.node, login, db);
+  if (moved !== kept.connection) moved?.close();
 }
 
 /** As in redis-cli: the address, the database, and (TX) inside a transaction. */
@@ -100,7 +104,11 @@ export function Shell({state, chosen, onChoose}) {
     setAsked(null);
     const entry = {at: Date.now(), prompt: promptOf(connection), line: text};
     try {
-      const answer = await connection.send(text, agreed);
+      const answer = await sendFollowing(connection, text, agreed, id => nodes.some(n => n.id === id));
+      if (answer.moved && input.current && kept.connection === connection) {
+        kept.moved = answer.moved;
+        onChoose(answer.moved.node);
+      } else answer.moved?.close();
       if (answer.question !== undefined) setAsked({...answer, line: text});
       else add({...entry, text: answer.text, isError: answer.isError, millis: answer.millis});
     } catch (e) {

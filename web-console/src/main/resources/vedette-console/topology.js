@@ -96,7 +96,7 @@ function Guard({node, family, voting}) {
     h('span', {class: 'role'}, icon('sentinel'), ROLE.sentinel),
     h('span', {class: 'name'}, node.id),
     h('span', {class: 'status'}, absence(node) || (!belief ? t('ui.monitors-no-master') : OPINION[opinion] ?? t('ui.master-is-node', {node: belief.address}))),
-    voting && !node.silent && node.vote && h('span', {class: 'status vote'}, t('ui.voted-for-vote', node)));
+    voting && !node.silent && node.vote && h('span', {class: 'status vote', title: node.vote}, t('ui.voted-for-vote', {vote: node.vote.split(' (')[0]})));
 }
 
 export function Topology({state, family, failovers}) {

@@ -17,7 +17,8 @@
 /** @typedef {{name: string, master: string, level: string, guarded: boolean, members: string[], sentinels: string[]}} Group */
 /** @typedef {{master: string, members: string[], slotCount: number, slots: [number, number][]}} Shard */
 /** @typedef {{name: string, slots: string, source: string, target: string, state: string, started: number, keysCopied: number, keysTotal: number}} Migration */
-/** @typedef {{state: string, assignedSlots: number, shards: Shard[], migrations: Migration[]}} Cluster */
+/** @typedef {{id: string, leader: boolean, unresponsive: boolean}} Voter */
+/** @typedef {{state: string, voters: Voter[], assignedSlots: number, shards: Shard[], migrations: Migration[]}} Cluster */
 /** @typedef {{level: string, code: string, nodes: string[]}} Condition */
 
 /**

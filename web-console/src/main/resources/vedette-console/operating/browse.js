@@ -7,8 +7,8 @@ import {bulkDelete} from './bulk-delete.js';
 import {edit} from './edit.js';
 import {ExportButtons} from './export.js';
 import {keysHref} from './family.js';
-import {badge, data, hint, memo, panel, scanStatus, sent, table, timeToLive, typeBadge} from './parts.js';
-import {useScan} from './requests.js';
+import {badge, data, hint, memo, panel, pending, scanStatus, sent, table, timeToLive, typeBadge} from './parts.js';
+import {useAnswer, useScan} from './requests.js';
 import {Value} from './value.js';
 
 const {h} = window.preact;
@@ -31,17 +31,26 @@ function add(found, step) {
 
 const sorted = map => [...map].sort(([a], [b]) => ORDER.compare(a, b));
 
-export const Browse = memo(({id, reader, master, name, ...place}) => {
+/** A key's value, from the master that serves its slot. */
+function ShardValue({seed, change, ...props}) {
+  const owner = useAnswer('api/keys/owner', {node: seed, key: props.name});
+  const node = owner.answer?.node;
+  return pending(owner) || h(Value, {...props, node, master: node, change: request => change({node, ...request})});
+}
+
+export const Browse = memo(({id, reader, master, shards, name, ...place}) => {
   const {db, prefix, separator, match, type} = place;
   // A replica may not have applied a bulk delete yet.
   const [purged, setPurged] = useState(false);
-  const scan = useScan('api/keys/browse', [{node: purged ? master : reader, db, prefix, separator, match, type}], start, add);
+  const masters = shards ? shards.split(' ') : [master];
+  const readers = shards || purged ? masters : [reader];
+  const scan = useScan('api/keys/browse', readers.map(node => ({node, db, prefix, separator, match, type})), start, add);
   const [lastEdit, setLastEdit] = useState();
   const [, redraw] = useState();
   const {keys, prefixes} = scan.result;
 
   async function change(request) {
-    const done = await edit({node: master, db, ...request});
+    const done = await edit({node: masters[0], anyShard: Boolean(shards) && request.action === 'create', db, ...request});
     if (!done) return;
     if (done.key !== request.key && request.action !== 'create') keys.delete(request.key);
     setLastEdit(done);
@@ -57,7 +66,7 @@ export const Browse = memo(({id, reader, master, name, ...place}) => {
 
   async function purge() {
     const opened = location.hash;
-    if (!await bulkDelete({node: master, db, prefix, match, type})) return;
+    if (!await bulkDelete({nodes: masters, db, prefix, match, type})) return;
     setPurged(true);
     scan.restart();
     if (location.hash === opened) location.hash = keysHref(id, place);
@@ -66,13 +75,15 @@ export const Browse = memo(({id, reader, master, name, ...place}) => {
   /** Every key that passes the filters, including those under longer prefixes. */
   async function allKeys(signal) {
     const all = new Map();
-    let cursor = '';
-    do {
-      const step = await post('api/keys/browse', {node: reader, db, prefix, match: match || '*', type, cursor}, signal);
-      step.keys.forEach(row => all.set(row.key, {key: row.key, type: row.type, ttlMillis: row.ttl, bytes: row.bytes}));
-      if (all.size > EXPORTED_KEYS_MAX) throw new Error(t('ui.more-than-n-keys', {n: count(EXPORTED_KEYS_MAX)}));
-      cursor = step.next;
-    } while (cursor);
+    for (const node of readers) {
+      let cursor = '';
+      do {
+        const step = await post('api/keys/browse', {node, db, prefix, match: match || '*', type, cursor}, signal);
+        step.keys.forEach(row => all.set(row.key, {key: row.key, type: row.type, ttlMillis: row.ttl, bytes: row.bytes}));
+        if (all.size > EXPORTED_KEYS_MAX) throw new Error(t('ui.more-than-n-keys', {n: count(EXPORTED_KEYS_MAX)}));
+        cursor = step.next;
+      } while (cursor);
+    }
     return sorted(all).map(([, row]) => row);
   }
 
@@ -98,6 +109,6 @@ export const Browse = memo(({id, reader, master, name, ...place}) => {
     h('section', {class: name === null ? 'panel' : 'panel open', id: 'value'},
       name === null ? h('div', {class: 'placeholder'}, icon('keys'), hint(t('ui.select-key-see-value')))
         // A replica may not have an edit yet, so its result is read from the master.
-        : h(Value, {key: name, name, db, master, node: edited ? master : reader, version: lastEdit, change, onRead}),
+        : h(shards ? ShardValue : Value, {key: name, seed: masters[0], name, db, master, node: edited ? master : reader, version: lastEdit, change, onRead}),
       edited && sent(lastEdit)));
 });

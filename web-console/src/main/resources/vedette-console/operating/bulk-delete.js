@@ -8,8 +8,8 @@ import {bytes, count} from '../words.js';
 import {data, facts, hint, problem, scanStatus, table, typeBadge} from './parts.js';
 import {useAction, useScan} from './requests.js';
 
-/** @typedef {{node: string, db: string, prefix: string, match: string, type: string}} Filter */
-/** @typedef {{key: string, type: string, bytes: number}} Key */
+/** @typedef {{nodes: string[], db: string, prefix: string, match: string, type: string}} Filter */
+/** @typedef {{node: string, key: string, type: string, bytes: number}} Key */
 
 const SHOWN_MAX = 100;
 const PREVIEWED_MAX = 100_000;
@@ -33,12 +33,14 @@ function* batches(keys) {
 
 /** @param {{filter: Filter, close: () => void, onDeleted: () => void}} props */
 function BulkDelete({filter, close, onDeleted}) {
-  const {node, db, prefix, type} = filter;
+  const {nodes, db, prefix, type} = filter;
   const match = filter.match || '*';
-  const scan = useScan('api/keys/browse', [{node, db, prefix, match, type}], () => new Map(), (/** @type {Map<string, Key>} */ found, /** @type {{keys: Key[]}} */ step) => {
-    step.keys.forEach(row => found.set(row.key, row));
+  /** @type {(found: Map<string, Key>, step: {keys: Key[]}, request: {node: string}) => boolean} */
+  const add = (found, step, {node}) => {
+    step.keys.forEach(row => found.set(row.key, {...row, node}));
     return found.size >= PREVIEWED_MAX;
-  });
+  };
+  const scan = useScan('api/keys/browse', nodes.map(node => ({node, db, prefix, match, type})), () => new Map(), add);
   const deleting = /** @type {{busy?: boolean, error?: Error, run: Function}} */ (useAction());
   const [deleted, setDeleted] = useState(/** @type {number | undefined} */ (undefined));
   const closer = useRef(/** @type {HTMLElement | null} */ (null));
@@ -48,15 +50,18 @@ function BulkDelete({filter, close, onDeleted}) {
     closer.current?.focus();
     setDeleted(0);
     onDeleted();
-    for (const batch of batches(keys.map(row => row.key))) {
-      const answer = await post('api/keys/delete', {node, db, keys: batch}, signal);
-      setDeleted(before => before + answer.deleted);
+    for (const node of nodes) {
+      for (const batch of batches(keys.filter(row => row.node === node).map(row => row.key))) {
+        const answer = await post('api/keys/delete', {node, db, keys: batch}, signal);
+        setDeleted(before => before + answer.deleted);
+      }
     }
   });
   const totals = {n: count(keys.length), size: bytes(keys.reduce((sum, row) => sum + Math.max(0, row.bytes), 0))};
   const previewing = deleted === undefined;
   return h('div', {class: 'operating'},
-    facts([[t('ui.pattern'), data(prefix + match)], [t('ui.type'), type ? typeBadge(type) : t('ui.all-types')], [t('ui.master'), node], [t('ui.database'), db || '0']]),
+    facts([[t('ui.pattern'), data(prefix + match)], [t('ui.type'), type ? typeBadge(type) : t('ui.all-types')], [t('ui.master'), nodes.length > 1 ? t('ui.all-shards') : nodes[0]],
+      [t('ui.database'), db || '0']]),
     previewing && [
       scanStatus(scan, scan.complete ? t('ui.n-keys-match-size', totals) : t('ui.n-keys-so-far', totals)),
       keys.length > 0 && h('div', {class: 'preview', tabIndex: 0}, table('delete-preview', keys.slice(0, SHOWN_MAX), [

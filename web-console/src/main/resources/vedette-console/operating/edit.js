@@ -52,14 +52,15 @@ function Edit({request, close}) {
   const saving = useAction();
   const destroys = ['remove', 'delete'].includes(draft.action);
   const save = () => saving.run(async () => {
-    const {sent} = await post('api/keys/edit', draft);
+    const {node} = draft.anyShard ? await post('api/keys/owner', {node: draft.node, key: draft.key}) : draft;
+    const {sent} = await post('api/keys/edit', {...draft, node});
     const key = draft.action === 'rename' ? draft.name : draft.key;
     close({sent, at: Date.now(), key: draft.action === 'delete' ? null : key});
   });
   return form(save, {class: 'operating'},
     draft.action !== 'create' && h('p', {class: 'clamp'}, `${t('ui.key')}: `, data(draft.key)),
     fields(draft, name => text => setDraft(before => ({...before, [name]: text}))),
-    hint(t('ui.applies-database-db-on', {node: draft.node, db: draft.db || 0})),
+    hint(draft.anyShard ? t('ui.applies-to-owner') : t('ui.applies-database-db-on', {node: draft.node, db: draft.db || 0})),
     problem(saving.error),
     h('div', {class: 'buttons'},
       h('button', {type: 'button', id: 'edit-cancel', autofocus: destroys, onClick: () => close()}, t('ui.cancel')),

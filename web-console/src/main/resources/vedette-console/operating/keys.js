@@ -46,27 +46,39 @@ function breadcrumbs(id, place) {
 }
 
 function Keys({state, id, family, query}) {
-  const place = Object.fromEntries(['db', 'prefix', 'separator', 'view', 'from', 'match', 'type'].map(name => [name, query.get(name) ?? '']));
+  const place = Object.fromEntries(['db', 'prefix', 'separator', 'view', 'from', 'match', 'type', 'scope'].map(name => [name, query.get(name) ?? '']));
   const view = VIEWS.some(([known]) => known === place.view) ? place.view : '';
   const db = place.db || '0';
   const automatic = useReader(state, id);
   const reader = family.members.includes(place.from) ? place.from : automatic;
   const {master} = family;
+  const shards = state.clusters.find(cluster => cluster.shards.some(shard => shard.members.includes(id)))?.shards.filter(shard => shard.slotCount > 0) ?? [];
+  const searchable = view === '' && shards.length > 1;
+  const all = searchable && place.scope !== 'shard';
+  // Unreachable masters come last, because a scan stops at the first failure.
+  const isDown = node => Number(state.nodes.get(node)?.silent ?? true);
+  const masters = all ? shards.map(shard => shard.master).sort((a, b) => isDown(a) - isDown(b)) : [];
+  const choose = other => {
+    if (shards.length === 0) go('keys', other);
+    else location.hash = keysHref(other || id, {...place, from: '', scope: other && 'shard'});
+  };
   const sizes = new Map([...Array(DEFAULT_DATABASES).keys(), db].map(n => [String(n), 0]));
-  databasesOf(state, reader).forEach(filled => sizes.set(String(filled.db), filled.keys));
+  (all ? masters : [reader]).flatMap(node => databasesOf(state, node))
+    .forEach(filled => sizes.set(String(filled.db), filled.keys + (sizes.get(String(filled.db)) ?? 0)));
   const move = to => {
     location.hash = keysHref(id, {...place, ...to});
   };
   return [
     h('div', {class: 'pagehead controls', id: 'keys-head'},
       h('h1', {class: 'grow'}, t('ui.keys')),
-      select(t('ui.replication-group'), master, other => go('keys', other), state.families.map(f => [f.master, f.name])),
+      select(shards.length > 0 ? t('ui.shard') : t('ui.replication-group'), all ? '' : master, choose,
+        [...(searchable ? [['', t('ui.all-shards')]] : []), ...state.families.map(f => [f.master, f.name])], 'key-scope'),
       view !== 'traffic' && select(t('ui.database'), db, other => move({db: other}), [...sizes].map(([n, keys]) => [n, keys ? `db${n} (${count(keys)})` : `db${n}`]), 'database'),
-      ['', 'usage'].includes(view)
+      !all && ['', 'usage'].includes(view)
         && select(t('ui.read-from'), reader, from => move({from, key: query.get('key')}), serversOf(state, family).map(n => [n.id, nodeName(n)]), 'reader')),
     tabs(t('ui.keys'), view, VIEWS.map(([each, name]) => [each, name, keysHref(id, {...place, view: each, match: '', type: ''})])),
     view !== 'traffic' && panel('key-filters', '', h(PrefixForm, {place, move, filters: view === ''}), place.prefix && breadcrumbs(id, place)),
-    view === '' && h(Browse, {key: db, id, reader, master, name: query.get('key'), ...place}),
+    view === '' && h(Browse, {key: db, id, reader, master, shards: masters.join(' '), name: query.get('key'), ...place}),
     view === 'usage' && h(Usage, {id, reader, place, databases: [{db, keys: sizes.get(db)}]}),
     view === 'hottest' && h(Hottest, {key: `${master} ${db} ${place.prefix}`, id, master, place}),
     view === 'traffic' && h(Traffic, {key: master, id: master}),

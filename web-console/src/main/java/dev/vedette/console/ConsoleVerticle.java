@@ -14,6 +14,7 @@ import dev.vedette.console.observe.SentinelPoller;
 import dev.vedette.console.probe.PauseProbe;
 import dev.vedette.console.probe.StateProbe;
 import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.shards.ClusterOperations;
 import dev.vedette.console.shell.Shell;
 import dev.vedette.console.show.ConsoleServer;
 import dev.vedette.wire.bus.MasterSwitched;
@@ -158,6 +159,9 @@ public final class ConsoleVerticle extends VerticleBase {
                 .compose(restored -> http.listen(api -> {
                     recorder.mount(api);
                     shell.mount(api);
+                    new ClusterOperations(
+                                    context, nodes, certificates.nodes(), options.besideHistory("console-backups"))
+                            .mount(api);
                     OperatingRoutes.mount(api, vertx, nodes, cluster, pauseProbe::isProbe);
                 }))
                 .compose(opened -> {

@@ -48,6 +48,7 @@ final class OperatingRoutes {
         Keyspace keyspace = new Keyspace(nodes);
         api.post("/api/keys/usage", Role.VIEWER, keyspace::measure);
         api.post("/api/keys/browse", Role.OPERATOR, keyspace::browse);
+        api.post("/api/keys/owner", Role.OPERATOR, keyspace::owner);
         api.post("/api/keys/value", Role.OPERATOR, request -> Values.read(nodes, request));
         api.post("/api/keys/groups", Role.OPERATOR, request -> ConsumerGroups.read(nodes, request));
         Edits edits = new Edits(nodes);

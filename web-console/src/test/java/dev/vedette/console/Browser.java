@@ -207,11 +207,12 @@ public final class Browser implements AutoCloseable {
         if (folder == null) {
             return;
         }
-        for (int width : List.of(390, 1024, WIDTH)) {
+        for (int width : List.of(390, 1024, 1440)) {
             resize(width, width == 390 ? 1800 : 1100);
             for (String scheme : List.of("dark", "light")) {
                 dark(scheme.equals("dark"));
-                driver.executeAsyncScript("setTimeout(arguments[0], 700)"); // Transitions end.
+                driver.executeAsyncScript(
+                        "document.getAnimations().forEach(each => each.cancel()); setTimeout(arguments[0], 100)");
                 try {
                     Files.write(
                             Files.createDirectories(Path.of(folder))

@@ -61,9 +61,21 @@ public final class AccessOptions {
     int timeoutSeconds = 60;
 
     private boolean inheritsPassword = true;
+    private @Nullable Encryption loadedEncryption;
 
     /** Creates the options for a plaintext connection without a password. */
     public AccessOptions() {}
+
+    /** Returns options for a program that has loaded its credentials and TLS files. An empty string means none. */
+    public static AccessOptions of(String user, String password, @Nullable Encryption encryption) {
+        AccessOptions options = new AccessOptions();
+        options.user = user.isEmpty() ? null : user;
+        options.password = password.isEmpty() ? null : password;
+        options.inheritsPassword = false;
+        options.tls = encryption != null;
+        options.loadedEncryption = encryption;
+        return options;
+    }
 
     /** Returns options with the same timeout but other credentials and TLS settings. They ignore REDISCLI_AUTH. */
     public AccessOptions with(
@@ -134,8 +146,8 @@ public final class AccessOptions {
     /** Returns null without {@code --tls}. */
     @Nullable
     Encryption encryption() throws ToolException {
-        if (!tls) {
-            return null;
+        if (!tls || loadedEncryption != null) {
+            return loadedEncryption;
         }
         TlsSettings.Identity identity =
                 certificate == null ? null : new TlsSettings.Identity(certificate, key, secret(null, keyPasswordFile));

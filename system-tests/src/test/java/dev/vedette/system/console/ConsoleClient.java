@@ -25,19 +25,22 @@ final class ConsoleClient implements AutoCloseable {
     private final ConsoleVerticle console;
 
     private ConsoleClient(ConsoleOptions options) {
-        console = new ConsoleVerticle(
-                options.withPort(0).withPollMillis(100).withSilentAfterMillis(30_000), System.getLogger("console"));
+        console = new ConsoleVerticle(options.withPort(0), System.getLogger("console"));
         vertx.deployVerticle(console).await();
     }
 
     /** Returns once all nodes have reported. */
     static ConsoleClient start(ConsoleOptions options) {
-        ConsoleClient client = new ConsoleClient(options);
+        ConsoleClient client = new ConsoleClient(options.withPollMillis(100).withSilentAfterMillis(30_000));
         Eventually.match(
                 "all nodes have reported",
                 () -> rows(client.get("state"), "nodes"),
                 nodes -> nodes.stream().allMatch(node -> node.getLong("seen") > 0));
         return client;
+    }
+
+    static ConsoleClient withDefaultTiming(ConsoleOptions options) {
+        return new ConsoleClient(options);
     }
 
     static String id(Node node) {
@@ -66,7 +69,11 @@ final class ConsoleClient implements AutoCloseable {
 
     /** Returns as soon as the head of the response is there. */
     HttpResponse<Stream<String>> open(String path, Node node, Object... fields) throws Exception {
-        JsonObject body = JsonObject.of("node", id(node));
+        return open(path, id(node), fields);
+    }
+
+    private HttpResponse<Stream<String>> open(String path, String node, Object... fields) throws Exception {
+        JsonObject body = JsonObject.of("node", node);
         for (int i = 0; i < fields.length; i += 2) {
             body.put((String) fields[i], fields[i + 1]);
         }
@@ -79,6 +86,10 @@ final class ConsoleClient implements AutoCloseable {
     }
 
     JsonObject expect(int status, String path, Node node, Object... fields) throws Exception {
+        return expect(status, path, id(node), fields);
+    }
+
+    JsonObject expect(int status, String path, String node, Object... fields) throws Exception {
         HttpResponse<Stream<String>> response = open(path, node, fields);
         String body = response.body().collect(Collectors.joining());
         assertEquals(status, response.statusCode(), path + ": " + body);

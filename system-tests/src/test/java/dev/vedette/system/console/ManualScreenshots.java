@@ -1,6 +1,7 @@
 package dev.vedette.system.console;
 
 import dev.vedette.console.Browser;
+import dev.vedette.embedded.VedetteNode;
 import dev.vedette.launcher.family.FamilyPlan;
 import dev.vedette.launcher.family.VedetteFamily;
 import dev.vedette.testkit.Checkout;
@@ -67,6 +68,33 @@ class ManualScreenshots {
             family.stop(family.master());
             browser.awaitText("#headline", "no failover can happen");
             save(browser, "phone", PHONE, 780, true);
+        }
+    }
+
+    @Test
+    void takeCluster(@TempDir Path directory) throws IOException {
+        try (WatchedDeployment cluster =
+                        WatchedDeployment.cluster(WatchedDeployment.quorum().setShards(10), directory);
+                Browser browser = Browser.start(directory.resolve("profile"))) {
+            cluster.fill(20_000);
+            browser.open(cluster.console().url());
+            browser.awaitText("#health", "Healthy");
+            browser.awaitText(".voters", "Raft leader");
+            browser.screenshots("thirty-nodes");
+            save(browser, "cluster", DESKTOP, 960, false);
+        }
+    }
+
+    @Test
+    void takeBlockedGroup(@TempDir Path directory) throws IOException {
+        try (WatchedDeployment group = WatchedDeployment.group(directory);
+                Browser browser = Browser.start(directory.resolve("profile"))) {
+            browser.open(group.console().url());
+            browser.awaitText("#health", "Healthy");
+            group.redis().replicas().forEach(VedetteNode::kill);
+            browser.awaitText("#quorum-blocked", "cannot commit");
+            browser.awaitText("#headline", "unreachable");
+            save(browser, "blocked", DESKTOP, 1120, false);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeLink;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.ShardMap;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
@@ -67,6 +68,13 @@ public final class Nodes {
     public Optional<FamilyGroup> familyOf(String id) {
         return FamilyGroup.of(cluster.get()).stream()
                 .filter(family -> family.has(id))
+                .findFirst();
+    }
+
+    /** Returns the shards of the cluster that contains the node. */
+    public Optional<ShardMap> shardMapOf(String id) {
+        return cluster.get().shardMaps().stream()
+                .filter(map -> map.ids().anyMatch(id::equals))
                 .findFirst();
     }
 

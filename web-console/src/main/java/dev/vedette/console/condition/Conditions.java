@@ -57,6 +57,13 @@ public final class Conditions {
                     refusing.getFirst().problem()));
         }
         found.addAll(WriteRules.of(view));
+        for (FamilyGroup group : groups) {
+            if (found.stream()
+                    .noneMatch(known ->
+                            known.severity() == Severity.ALERT && known.nodes().contains(group.master()))) {
+                new FailoverReadiness(view, group).blockedByVoters().ifPresent(found::add);
+            }
+        }
         found.addAll(ShardRules.of(view));
         found.addAll(ServerRules.of(view, groups, blamed));
         List<Condition> ofFailover = groups.stream()

@@ -109,18 +109,37 @@ final class FailoverReadiness {
 
     /** In quorum mode, a promotion must be committed by a majority of the voters, which may be fewer than the sentinels. */
     private Optional<Obstacle> lackOfMajority() {
-        boolean committing = group.sentinels().stream()
-                .filter(NodeView::isReporting)
-                .flatMap(node -> node.info().sections().getOrDefault("Sentinel", Map.of()).entrySet().stream())
-                .filter(field -> field.getKey().matches("quorum\\d+"))
-                .map(field -> InfoFields.parts(field.getValue()))
-                .anyMatch(voter -> group.name().equals(voter.get("name")) && "1".equals(voter.get("majority")));
+        boolean committing = voterLines().anyMatch(voter -> "1".equals(voter.get("majority")));
         return committing || !isQuorumMode()
                 ? Optional.empty()
                 : Optional.of(new Obstacle(
                         "no-quorum",
                         Message.of("obstacle.voters"),
                         Message.of("obstacle.start-voters", "name", group.name())));
+    }
+
+    /** Returns a condition if a voter reports that the group cannot commit, which the master may not know. */
+    Optional<Condition> blockedByVoters() {
+        return voterLines()
+                .filter(voter -> "blocked".equals(voter.get("state")))
+                .findFirst()
+                .map(voter -> Condition.worded(
+                        Severity.ALERT,
+                        "quorum-blocked",
+                        "quorum-blocked.voters",
+                        List.of(group.master()),
+                        "name",
+                        group.name()));
+    }
+
+    /** Returns this group's {@code quorumN} line from the INFO of each reachable sentinel. */
+    private Stream<Map<String, String>> voterLines() {
+        return group.sentinels().stream()
+                .filter(NodeView::isReporting)
+                .flatMap(node -> node.info().sections().getOrDefault("Sentinel", Map.of()).entrySet().stream())
+                .filter(field -> field.getKey().matches("quorum\\d+"))
+                .map(field -> InfoFields.parts(field.getValue()))
+                .filter(voter -> group.name().equals(voter.get("name")));
     }
 
     private boolean isQuorumMode() {

@@ -2,6 +2,7 @@ package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.ShardMap;
 import java.util.ArrayList;
@@ -33,13 +34,31 @@ final class ShardRules {
             }
         }
         Set<String> mapped = maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
+        List<String> spares = masters.stream()
+                .filter(node -> !mapped.contains(node.id())
+                        && node.probed().shards() != null
+                        && node.probed().shards().isLoneAndEmpty())
+                .map(NodeView::id)
+                .toList();
         add(
                 found,
                 Severity.ALERT,
-                "cluster-down",
+                "shard-failed",
+                maps.stream()
+                        .flatMap(map -> map.shards().stream())
+                        .filter(shard -> shard.slotCount() > 0)
+                        .flatMap(shard -> shard.master().stream())
+                        .filter(master -> master.health().startsWith("fail"))
+                        .map(ShardMap.Member::id));
+        down(
+                found,
                 masters.stream()
-                        .filter(node -> node.probed().clusterState().equals("fail") && !uncovered.contains(node.id()))
-                        .map(NodeView::id));
+                        .filter(node -> node.probed().clusterState().equals("fail")
+                                && !uncovered.contains(node.id())
+                                && !spares.contains(node.id()))
+                        .toList());
+        view.nodes().stream().filter(NodeView::isReporting).forEach(node -> voters(found, node, view));
+        add(found, Severity.INFO, "cluster-spare", spares.stream());
         add(
                 found,
                 Severity.UNKNOWN,
@@ -63,6 +82,41 @@ final class ShardRules {
                                 shard.slotCount() > 0 && shard.members().size() == 1)
                         .map(shard -> shard.members().getFirst().id()));
         return found;
+    }
+
+    private static void down(List<Condition> found, List<NodeView> masters) {
+        if (!masters.isEmpty()) {
+            String reason = masters.getFirst().info().text("cluster_state_reason");
+            found.add(Condition.worded(
+                    Severity.ALERT,
+                    "cluster-down",
+                    reason.isEmpty() ? "cluster-down" : "cluster-down.reason",
+                    Words.ids(masters),
+                    "reason",
+                    reason));
+        }
+    }
+
+    /** A voter that the console cannot reach either is reported by {@link AbsenceRules}. */
+    private static void voters(List<Condition> found, NodeView reporter, ClusterView view) {
+        ClusterVoters voters = reporter.probed().voters();
+        if (!voters.hasLeader()) {
+            add(
+                    found,
+                    Severity.WARN,
+                    "voters-leaderless",
+                    voters.members().stream().map(ClusterVoters.Voter::id));
+        } else if (!voters.error().isEmpty()) {
+            found.add(Condition.of(Severity.WARN, "voters-error", List.of(reporter.id()), "error", voters.error()));
+        }
+        add(
+                found,
+                Severity.WARN,
+                "voter-unresponsive",
+                voters.members().stream()
+                        .filter(ClusterVoters.Voter::isUnresponsive)
+                        .map(ClusterVoters.Voter::id)
+                        .filter(id -> view.node(id).filter(NodeView::silent).isEmpty()));
     }
 
     private static void add(List<Condition> found, Severity severity, String code, Stream<String> ids) {

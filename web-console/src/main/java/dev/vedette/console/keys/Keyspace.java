@@ -1,9 +1,12 @@
 package dev.vedette.console.keys;
 
 import dev.vedette.console.api.ApiRequest;
+import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
+import dev.vedette.console.client.Replies;
+import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -80,6 +83,17 @@ public final class Keyspace {
                                             .map(KeyFacts::toJson)
                                             .toList());
                 });
+    }
+
+    /** Returns the master that serves the request's {@code key} in the cluster of its {@code node}. */
+    public Future<JsonObject> owner(ApiRequest request) {
+        String id = request.text("node");
+        return nodes.with(id, node -> node.ask("CLUSTER", "KEYSLOT", Escapes.bytes(request.text("key"))))
+                .map(Replies::number)
+                .map(slot -> nodes.shardMapOf(id)
+                        .flatMap(map -> map.masterOf(slot))
+                        .map(master -> JsonObject.of("node", master.id(), "slot", slot))
+                        .orElseThrow(() -> new Refusal(409, Message.of("shards.no-owner", "slot", slot))));
     }
 
     private static JsonArray sums(List<KeyFacts> facts, Function<KeyFacts, String> by) {

@@ -241,8 +241,12 @@ public final class ClusterState {
     /** Returns the addresses of the nodes that servers in cluster mode list, except those that report on the event bus. */
     public List<String> listedByShardMaps(long nowMillis) {
         return nodes.values().stream()
-                .flatMap(node -> Stream.ofNullable(node.probed.shards()))
-                .flatMap(ShardMap::ids)
+                .filter(node -> !node.silent && node.info.number("cluster_enabled", 0) == 1)
+                // Each lists itself, so that the cluster stays visible when the node that supplied the map fails or
+                // leaves.
+                .flatMap(node -> Stream.concat(
+                        Stream.of(node.id),
+                        Stream.ofNullable(node.probed.shards()).flatMap(ShardMap::ids)))
                 .distinct()
                 .filter(id -> !isOnBus(id, nowMillis))
                 .limit(NODES_MAX)

@@ -55,7 +55,7 @@ public record ClusterView(
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
-    /** Returns one map for each deployment in cluster mode. */
+    /** Returns one map for each deployment in cluster mode. Beside a cluster, an empty lone node is a spare and has none. */
     public List<ShardMap> shardMaps() {
         List<ShardMap> maps = new ArrayList<>();
         Set<String> covered = new HashSet<>();
@@ -67,6 +67,9 @@ public record ClusterView(
                 maps.add(map);
                 map.members().forEach(member -> covered.add(member.clusterId()));
             }
+        }
+        if (!maps.stream().allMatch(ShardMap::isLoneAndEmpty)) {
+            maps.removeIf(ShardMap::isLoneAndEmpty);
         }
         return maps;
     }

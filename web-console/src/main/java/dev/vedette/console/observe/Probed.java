@@ -11,12 +11,23 @@ import org.jspecify.annotations.Nullable;
  * @param clusterState the {@code cluster_state} of CLUSTER INFO; empty if it is unknown
  * @param shards the reply to CLUSTER SHARDS; null if this node was not queried
  * @param migrations the slot migrations in progress on this node
+ * @param voters known only for the node that supplies the shards
  */
 public record Probed(
         Map<String, String> settings,
         String clusterState,
         @Nullable ShardMap shards,
-        List<SlotMigration> migrations) {
+        List<SlotMigration> migrations,
+        ClusterVoters voters) {
+
+    public Probed(
+            Map<String, String> settings,
+            String clusterState,
+            @Nullable ShardMap shards,
+            List<SlotMigration> migrations) {
+        this(settings, clusterState, shards, migrations, ClusterVoters.UNKNOWN);
+    }
+
     public static final Probed NOTHING = new Probed(Map.of(), "", null, List.of());
 
     /** Returns a setting's value, or an empty string if it is unknown. */

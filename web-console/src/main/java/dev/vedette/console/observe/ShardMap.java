@@ -41,6 +41,18 @@ public record ShardMap(List<Shard> shards) {
         }
     }
 
+    public Optional<Member> masterOf(long slot) {
+        return shards.stream()
+                .filter(shard -> shard.slots.stream().anyMatch(range -> range.first <= slot && slot <= range.last))
+                .findFirst()
+                .flatMap(Shard::master);
+    }
+
+    /** Returns whether this is the map of a node that is new or has been reset. */
+    public boolean isLoneAndEmpty() {
+        return assignedSlots() == 0 && members().count() == 1;
+    }
+
     public int assignedSlots() {
         return shards.stream().mapToInt(Shard::slotCount).sum();
     }

@@ -1,20 +1,26 @@
 package dev.vedette.console.probe;
 
 import dev.vedette.console.client.Replies;
+import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.ShardMap;
 import dev.vedette.console.observe.SlotMigration;
+import dev.vedette.info.InfoFields;
 import dev.vedette.wire.resp.Reply;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the replies to CLUSTER subcommands. */
 final class ClusterReplies {
     private static final Set<String> FINISHED = Set.of("success", "failed", "cancelled");
+    private static final Pattern NODE_LINE = Pattern.compile("(?m)^(\\w+) (\\S*):\\d+@(\\d+)");
 
     private ClusterReplies() {}
 
@@ -79,6 +85,29 @@ final class ClusterReplies {
                         copied(fields, "keys_copied"),
                         copied(fields, "keys_total")))
                 .toList();
+    }
+
+    /** Parses CLUSTER VOTERS, which names cluster ports. CLUSTER NODES maps them to the nodes of {@code shards}. */
+    static ClusterVoters voters(Reply voters, Reply nodes, ShardMap shards) {
+        Map<String, String> idByClusterPort = new HashMap<>();
+        NODE_LINE
+                .matcher(Replies.bytes(nodes))
+                .results()
+                .forEach(line -> shards.members()
+                        .filter(member -> member.clusterId().equals(line.group(1)))
+                        .forEach(member -> idByClusterPort.put(line.group(2) + ":" + line.group(3), member.id())));
+        InfoFields fields = InfoFields.parse(Replies.bytes(voters));
+        List<String> unresponsive = List.of(fields.text("unresponsive").split(" "));
+        return new ClusterVoters(
+                Stream.of(fields.text("voters").split(" "))
+                        .filter(address -> !address.isEmpty())
+                        .map(address -> new ClusterVoters.Voter(
+                                idByClusterPort.getOrDefault(address, address),
+                                address.equals(fields.text("leader")),
+                                unresponsive.contains(address)))
+                        .sorted(Comparator.comparing(ClusterVoters.Voter::id))
+                        .toList(),
+                fields.text("error"));
     }
 
     private static long copied(Map<String, String> fields, String name) {

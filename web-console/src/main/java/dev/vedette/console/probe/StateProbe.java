@@ -4,6 +4,7 @@ import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.Replies;
 import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
@@ -27,6 +28,8 @@ public final class StateProbe {
     private final ClusterState state;
     private final boolean tls;
     private final Set<String> busy = new HashSet<>();
+    private final Set<String> busyWithVoters = new HashSet<>();
+    private final Map<String, ClusterVoters> voters = new HashMap<>();
 
     /** {@code tls} specifies whether the console connects to the TLS ports of the nodes that it discovers. */
     public StateProbe(NodeCalls calls, Nodes nodes, ClusterState state, boolean tls) {
@@ -40,6 +43,7 @@ public final class StateProbe {
     public void run(ClusterView view) {
         // CLUSTER SHARDS is large, so it goes only to the first node of each cluster.
         Set<String> mapped = new HashSet<>();
+        Set<String> suppliers = new HashSet<>();
         for (NodeView node : view.nodes()) {
             if (!node.isReporting() || node.role().equals("sentinel")) {
                 continue;
@@ -48,12 +52,31 @@ public final class StateProbe {
             ShardMap known = node.probed().shards();
             if (wantsShards && known != null) {
                 known.ids().forEach(mapped::add);
+                suppliers.add(node.id());
+                probeVoters(node, known);
             }
             if (busy.add(node.id())) {
                 probe(node, wantsShards)
                         .onSuccess(probed -> state.probed(node.id(), probed))
                         .onComplete(done -> busy.remove(node.id()));
             }
+        }
+        voters.keySet().retainAll(suppliers);
+    }
+
+    /** CLUSTER VOTERS can wait for a leader, so it uses its own connection, and the other queries do not wait for it. */
+    private void probeVoters(NodeView node, ShardMap shards) {
+        if (node.info().number("cluster_voters", 0) == 0) {
+            voters.remove(node.id());
+        } else if (busyWithVoters.add(node.id())) {
+            calls.run(node, List.of("CLUSTER", "VOTERS"), nodes.loginFor(node))
+                    .compose(reply -> query(true, node, "CLUSTER", "NODES")
+                            .map(lines -> ClusterReplies.voters(reply, lines, shards)))
+                    .otherwise(ClusterVoters.UNKNOWN)
+                    .onSuccess(found -> {
+                        voters.put(node.id(), found);
+                        busyWithVoters.remove(node.id());
+                    });
         }
     }
 
@@ -83,7 +106,8 @@ public final class StateProbe {
                     Map.copyOf(settings),
                     InfoFields.parse(Replies.bytes(clusterInfo.result())).text("cluster_state"),
                     ClusterReplies.shards(shards.result(), Addresses.hostOf(node.id()), tls),
-                    ClusterReplies.migrations(migrations.result()));
+                    ClusterReplies.migrations(migrations.result()),
+                    voters.getOrDefault(node.id(), ClusterVoters.UNKNOWN));
         });
     }
 

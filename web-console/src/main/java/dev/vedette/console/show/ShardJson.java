@@ -39,29 +39,40 @@ final class ShardJson {
                         (one, other) -> one.keysTotal() >= other.keysTotal() ? one : other)));
         List<String> states = reports.stream().map(Probed::clusterState).toList();
         return JsonObject.of(
-                "state", states.contains("fail") ? "fail" : states.contains("ok") ? "ok" : "unknown",
-                "assignedSlots", map.assignedSlots(),
-                "shards", map.shards().stream().map(ShardJson::shard).toList(),
+                "state",
+                states.contains("fail") ? "fail" : states.contains("ok") ? "ok" : "unknown",
+                "voters",
+                reports.stream()
+                        .filter(report -> map.equals(report.shards()))
+                        .limit(1)
+                        .flatMap(report -> report.voters().members().stream())
+                        .map(voter -> JsonObject.of(
+                                "id", voter.id(), "leader", voter.isLeader(), "unresponsive", voter.isUnresponsive()))
+                        .toList(),
+                "assignedSlots",
+                map.assignedSlots(),
+                "shards",
+                map.shards().stream().map(ShardJson::shard).toList(),
                 "migrations",
-                        migrations.values().stream()
-                                .map(migration -> JsonObject.of(
-                                        "name",
-                                        migration.name(),
-                                        "slots",
-                                        migration.slots(),
-                                        "source",
-                                        addresses.getOrDefault(migration.source(), migration.source()),
-                                        "target",
-                                        addresses.getOrDefault(migration.target(), migration.target()),
-                                        "state",
-                                        migration.state(),
-                                        "started",
-                                        migration.startedMillis(),
-                                        "keysCopied",
-                                        migration.keysCopied(),
-                                        "keysTotal",
-                                        migration.keysTotal()))
-                                .toList());
+                migrations.values().stream()
+                        .map(migration -> JsonObject.of(
+                                "name",
+                                migration.name(),
+                                "slots",
+                                migration.slots(),
+                                "source",
+                                addresses.getOrDefault(migration.source(), migration.source()),
+                                "target",
+                                addresses.getOrDefault(migration.target(), migration.target()),
+                                "state",
+                                migration.state(),
+                                "started",
+                                migration.startedMillis(),
+                                "keysCopied",
+                                migration.keysCopied(),
+                                "keysTotal",
+                                migration.keysTotal()))
+                        .toList());
     }
 
     private static JsonObject shard(ShardMap.Shard shard) {

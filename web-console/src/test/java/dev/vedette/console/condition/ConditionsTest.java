@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterState;
+import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
 import dev.vedette.console.observe.SentinelPoller;
@@ -256,6 +257,37 @@ class ConditionsTest {
         ShardMap.Shard shard = new ShardMap.Shard(
                 List.of(new ShardMap.Range(0, lastSlot)), List.of(new ShardMap.Member(MASTER, "a", true, "online")));
         state.probed(MASTER, new Probed(Map.of(), clusterState, new ShardMap(List.of(shard)), List.of()));
+        assertEquals(code, codes().getFirst());
+    }
+
+    @Test
+    void aVoterThatReportsABlockedGroupIsAnAlert() {
+        family("", "", "quorum0:name=other,state=blocked,majority=1");
+        assertEquals("ok", headline().level());
+        family("", "", "quorum0:name=m,state=blocked,majority=1");
+        assertEquals("alert", headline().level());
+        assertEquals(List.of("quorum-blocked"), codes());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "online, true, false, '', cluster-spare",
+        "fail, true, false, '', shard-failed",
+        "online, false, false, '', voters-leaderless",
+        "online, true, true, '', voter-unresponsive",
+        "online, true, false, disk full, voters-error"
+    })
+    void aClusterNeedsItsVotersButNotASpare(
+            String health, boolean leader, boolean unresponsive, String error, String code) {
+        report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1");
+        report(REPLICA, NodeStatus.SERVER, "role:master|cluster_enabled:1");
+        ShardMap.Shard full = new ShardMap.Shard(
+                List.of(new ShardMap.Range(0, 16383)), List.of(new ShardMap.Member(MASTER, "a", true, health)));
+        ShardMap.Shard empty =
+                new ShardMap.Shard(List.of(), List.of(new ShardMap.Member(REPLICA, "b", true, "online")));
+        ClusterVoters voters = new ClusterVoters(List.of(new ClusterVoters.Voter(MASTER, leader, unresponsive)), error);
+        state.probed(MASTER, new Probed(Map.of(), "ok", new ShardMap(List.of(full)), List.of(), voters));
+        state.probed(REPLICA, new Probed(Map.of(), "fail", new ShardMap(List.of(empty)), List.of()));
         assertEquals(code, codes().getFirst());
     }
 

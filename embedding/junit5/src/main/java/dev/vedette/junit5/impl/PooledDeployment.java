@@ -30,7 +30,7 @@ final class PooledDeployment {
 
     /** Returns an idle shared deployment with an equal annotation, or else a new one. */
     static PooledDeployment take(VedetteTest annotation) {
-        for (PooledDeployment idle : IDLE) {
+        for (PooledDeployment idle : List.copyOf(IDLE)) {
             if (idle.annotation.equals(annotation) && IDLE.remove(idle)) {
                 return idle;
             }

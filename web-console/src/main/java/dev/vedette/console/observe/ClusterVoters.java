@@ -1,0 +1,25 @@
+package dev.vedette.console.observe;
+
+import java.util.List;
+
+/**
+ * The voters of a cluster, according to one node's CLUSTER VOTERS.
+ *
+ * @param error the server's description of a problem, in English; may be empty
+ */
+public record ClusterVoters(List<Voter> members, String error) {
+
+    /** For a server that has no voters or did not reply. */
+    public static final ClusterVoters UNKNOWN = new ClusterVoters(List.of(), "");
+
+    /** The ID is the node's, or its cluster port's address if no node has that port. Only a leader finds voters unresponsive. */
+    public record Voter(String id, boolean isLeader, boolean isUnresponsive) {
+        public Voter {
+            id = NodeId.of(id);
+        }
+    }
+
+    public boolean hasLeader() {
+        return members.stream().anyMatch(Voter::isLeader);
+    }
+}
