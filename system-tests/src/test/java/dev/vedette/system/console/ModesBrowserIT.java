@@ -162,6 +162,8 @@ class ModesBrowserIT {
         look("cluster-plan");
         try (Jedis target = WatchedDeployment.connect(masters.getLast())) {
             target.clientPause(120_000, ClientPauseMode.WRITE); // Holds the migration open.
+            browser.awaitText(
+                    "#headline [data-code=writes-paused]", masters.getLast().address());
             browser.click("#plan-run");
             browser.awaitText("#migrations", masters.getLast().address());
             assertEquals(1, browser.all(".job progress").size());
@@ -178,7 +180,7 @@ class ModesBrowserIT {
         browser.type("#shard-addresses", shard, Keys.ENTER);
         confirm("add-shard");
         browser.awaitText(".cluster", "3 shards");
-        awaitHealthy();
+        browser.awaitText(".cluster", "Serving");
     }
 
     /** Leaves the cluster unbalanced by three slots. */
@@ -251,7 +253,7 @@ class ModesBrowserIT {
     }
 
     private void enforcesRoles(WatchedDeployment cluster) throws Exception {
-        String node = cluster.redis().master().address();
+        String node = cluster.options().nodes().getFirst();
         for (Role role : List.of(Role.VIEWER, Role.OPERATOR)) {
             Path own = Files.createDirectory(directory.resolve(role.label()));
             try (ConsoleClient console = ConsoleClient.withDefaultTiming(cluster.options()
