@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -147,9 +148,12 @@ class ModesBrowserIT {
         assertEquals(new JsonObject(), console.expect(200, "cluster/job", node));
     }
 
-    /** Removes the shard of the only node that the console was given. */
+    /** Spares the Raft leader: Ratis can deadlock when a leader removes itself, and the deployment then cannot close. */
     private void removesAndAddsAShard(WatchedDeployment cluster) throws Exception {
-        List<VedetteNode> masters = cluster.redis().masters();
+        List<VedetteNode> masters = new ArrayList<>(cluster.redis().masters());
+        String leader = browser.awaitText(".voters li:has(.info) a", ":");
+        masters.removeIf(master -> Stream.concat(Stream.of(master), cluster.replicasOf(master).stream())
+                .anyMatch(node -> node.address().equals(leader)));
         VedetteNode leaving = masters.getFirst();
         String shard = Stream.concat(Stream.of(leaving), cluster.replicasOf(leaving).stream())
                 .map(VedetteNode::address)
