@@ -6,7 +6,7 @@ MVN = $(MAVEN_ENV) mvn -B -ntp
 .PHONY: test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
-.PHONY: bench format sim-controller test-history-round
+.PHONY: bench format sim-controller test-history-round test-long
 
 build: ## Build launcher/target/dist, the archive and the AOT caches.
 	$(MVN) -T 2 -DskipTests package
@@ -59,10 +59,14 @@ check: lint test-checker ## Check the format, lint and run the unit tests. Needs
 test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
 
-test: tools ## Install missing test tools, then run all checks and tests. IO_THREADS=4 forces I/O threads.
+test: tools ## Install missing test tools, then run all checks and tests but those of test-long. IO_THREADS=4 forces I/O threads.
 	@$(MAKE) --no-print-directory lint test-checker
 	$(MVN) -T 2 verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
 	@$(MAKE) --no-print-directory test-history-round
+
+test-long: build ## Run the long rounds of the fault tests, and the upgrade and packaging tests. Needs root; several hours.
+	$(MAKE) -j1 sim-controller test-model test-control-plane test-resharding test-drill test-embedded-soak test-hosts test-history \
+		test-upgrade test-packages test-image test-kubernetes
 
 test-history-round:
 	@if unshare --net --mount nft add table inet probe 2> /dev/null; then \
@@ -116,7 +120,7 @@ sim: ## Run the Sentinel simulation: all 10,000 seeds, or one with a transcript 
 	$(MVN) -q -Dquick -pl sentinel-verticle -am test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false \
 		$(if $(SEED),-Dvedette.sim.seed=$(SEED))
 
-sim-controller: ## Simulate quorum mode and cluster mode: 10,000 seeds in 4 min, or one with a transcript (SEED=42).
+sim-controller: ## Simulate quorum mode and cluster mode: 10,000 seeds in 2 min, or one with a transcript (SEED=42).
 	@$(MAKE) test-one T=ControllerSimulationTest ARGS="$(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.controller.seeds=10000)"
 
 demo: ## Run a master, two replicas, three sentinels and the console until Ctrl-C.
