@@ -78,6 +78,11 @@ public final class DiskProgress {
         return on && !late && !failing && !broken && offset > (policy == Policy.ALWAYS ? synced : written).offset();
     }
 
+    /** Returns whether writes wait for a disk that is overdue. */
+    public boolean isLate() {
+        return on && late;
+    }
+
     /** Returns the last fsynced replication offset, or -1 if the AOF is off. */
     public long syncedOffset() {
         return on ? synced.offset() : -1;

@@ -186,7 +186,7 @@ public final class ControlledStore implements Store {
                 dataset.persistence.isLoading(),
                 linked,
                 isSharded() && replication.isReplica() && !linked && isStale(replication.linkDownSinceMillis),
-                cannotSave || dataset.appendOnly.writeError != null,
+                cannotSave || dataset.appendOnly.writeError != null || dataset.appendOnly.progress.isLate(),
                 config.getBool("write-quorum-auto-recover"));
     }
 

@@ -63,7 +63,7 @@ record ClaimFile(Platform platform, Path path, Path aofDirectory) {
         }
     }
 
-    /** Returns an id that tells the AOF's directory from any that an operator puts in its place. */
+    /** Returns an id that distinguishes the AOF's directory from any that an operator puts in its place. */
     String markAof(boolean byInode) throws IOException {
         if (byInode) {
             return platform.disk().inode(aofDirectory);

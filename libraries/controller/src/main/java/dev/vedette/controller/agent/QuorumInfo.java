@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of quorum mode as clients and operators see it on one node. */
 public final class QuorumInfo {
     private static final String DISK_ADVICE =
-            "This server cannot save its data. Check its disk's free space and permissions.";
+            "This server cannot save its data. Check whether its disk is full, hung or read-only.";
     private static final String SLOW_ADVICE =
             "Writes were not committed within write-quorum-timeout. Check this server's"
                     + " disk, and the replicas' load and network.";

@@ -39,7 +39,7 @@ public final class RecoveryRules {
                     + ". Start one of the in-sync servers. If their data is lost, use " + recoverShard;
         }
         if (master.diskFailing()) {
-            return name + " cannot save its data. Check its disk's free space and permissions";
+            return name + " cannot save its data. Check whether its disk is full, hung or read-only";
         }
         if (master.leadingEpoch() < shard.epoch()) {
             return name + " has not taken its role yet. Check its log";
