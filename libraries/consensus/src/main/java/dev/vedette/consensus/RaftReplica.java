@@ -32,6 +32,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -260,6 +261,9 @@ final class RaftReplica {
         if (wanted.isEmpty()) {
             throw new ConsensusException("the last voter cannot be removed");
         }
+        if (server.getId().toString().equals(removeId) && current.size() > 1) {
+            return handOver(server.getId().toString());
+        }
         SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                 .setServersInCurrentConf(peers(current))
@@ -275,6 +279,29 @@ final class RaftReplica {
                     var _ = succeeded(reply);
                     return Buffer.buffer();
                 });
+    }
+
+    /**
+     * Makes another voter the leader, and then fails, so that the request is sent there. A leader that removes itself closes Ratis while it holds the lock
+     * that concurrent requests wait for, which deadlocks.
+     */
+    private CompletableFuture<Buffer> handOver(String selfId) throws IOException {
+        String successor = voters().stream()
+                .map(Voter::id)
+                .filter(id -> !id.equals(selfId))
+                .min(Comparator.comparingLong(transport::sinceLastReplyMs))
+                .orElseThrow();
+        RaftGroupId group = division.getMemberId().getGroupId();
+        TransferLeadershipRequest request = new TransferLeadershipRequest(
+                clientId,
+                server.getId(),
+                group,
+                callIds.incrementAndGet(),
+                RaftPeerId.valueOf(successor),
+                2 * electionTimeoutMs);
+        return server.transferLeadershipAsync(request).thenApply(_ -> {
+            throw new ConsensusException("it must hand over its leadership first");
+        });
     }
 
     private static RaftClientReply succeeded(RaftClientReply reply) {

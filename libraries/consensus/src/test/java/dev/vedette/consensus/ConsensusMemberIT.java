@@ -138,6 +138,7 @@ class ConsensusMemberIT {
 
         Voter founder = group.self("a");
         group.call("b", member -> member.changeVoters(null, founder.id()));
+        group.commit("b", addSlot(1));
         group.awaitVoters("c", "b", "c");
         Eventually.equal("a's role", Role.SPARE, () -> group.status("a").role());
         assertNotEquals(founder.id(), group.self("a").id());

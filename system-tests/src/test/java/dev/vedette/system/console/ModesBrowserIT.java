@@ -148,12 +148,12 @@ class ModesBrowserIT {
         assertEquals(new JsonObject(), console.expect(200, "cluster/job", node));
     }
 
-    /** Spares the Raft leader: Ratis can deadlock when a leader removes itself, and the deployment then cannot close. */
+    /** Removes the Raft leader's shard, so that the voters change too. */
     private void removesAndAddsAShard(WatchedDeployment cluster) throws Exception {
         List<VedetteNode> masters = new ArrayList<>(cluster.redis().masters());
         String leader = browser.awaitText(".voters li:has(.info) a", ":");
         masters.removeIf(master -> Stream.concat(Stream.of(master), cluster.replicasOf(master).stream())
-                .anyMatch(node -> node.address().equals(leader)));
+                .noneMatch(node -> node.address().equals(leader)));
         VedetteNode leaving = masters.getFirst();
         String shard = Stream.concat(Stream.of(leaving), cluster.replicasOf(leaving).stream())
                 .map(VedetteNode::address)

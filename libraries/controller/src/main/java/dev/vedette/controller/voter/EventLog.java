@@ -47,7 +47,7 @@ final class EventLog {
                     : !now.hasVoter(before.id())
                             ? before.address() + " was removed from the voters"
                             : was.role() == VoterStatus.Role.LEADER
-                                    ? "this voter was paused, or lost contact with the majority"
+                                    ? "this voter was paused, lost its majority or is being removed"
                                     : "the heartbeats of " + before.address() + " stopped";
             platform.info("Lost the Raft leader of term " + was.term() + ": " + electionReason);
         }
