@@ -319,7 +319,8 @@ public final class StreamValue extends Value {
         block.add(id, words, first, fields);
         blockBytes += block.memoryBytes();
         length++;
-        entriesAdded++;
+        // XSETID can set the maximum. A negative count would be propagated in commands that replicas reject.
+        entriesAdded += entriesAdded < Long.MAX_VALUE ? 1 : 0;
         lastId = id;
         if (length == 1) {
             firstId = id;
@@ -583,7 +584,7 @@ public final class StreamValue extends Value {
     public void advance(StreamGroup group, StreamId id) {
         long read = group.entriesRead();
         if (read != StreamGroup.UNKNOWN && group.lastId().compareTo(firstId) >= 0 && !hasDeletedFrom(group.lastId())) {
-            read++;
+            read += read < Long.MAX_VALUE ? 1 : 0;
         } else if (entriesAdded != 0) {
             read = entriesUpTo(id);
         }
