@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Upgrades a running deployment from an older build to this one, and checks that data and failover are unaffected.
 
-Usage: scripts/rolling_upgrade.py OLD_INSTALLATION
+Usage: scripts/rolling_upgrade.py OLD_INSTALLATION [sentinel|quorum|cluster]...
 
-Runs three servers, three sentinels and a console on loopback, in one Hazelcast cluster, with a client that writes throughout.
+The default is every mode that the old build has. upgrade_modes.py describes the last two. The first runs three servers,
+three sentinels and a console on loopback, in one Hazelcast cluster, with a client that writes throughout.
 While the versions are mixed, it runs a planned failover and kills the master. Needs redis-cli and takes a few minutes.
 """
+import contextlib
 import json
 import signal
 import socket
@@ -15,29 +17,16 @@ import tempfile
 import threading
 import time
 import urllib.request
-from collections.abc import Callable
 from pathlib import Path
 
-NEW = Path(__file__).resolve().parent.parent
+import upgrade_modes
+from upgrade_support import NEW, cli, wait_until
+
+MODES = ("sentinel", "quorum", "cluster")
 SERVERS = (24701, 24702, 24703)
 SENTINELS = (24711, 24712, 24713)
 CONSOLE = 24720
 HAZELCAST_PORT, BUS_PORT = 24731, 24741
-WAIT_SECONDS_MAX = 120
-
-
-def cli(port: int, *command: str) -> str:
-    return subprocess.run(["redis-cli", "-p", str(port), *command], capture_output=True, text=True,
-                          timeout=WAIT_SECONDS_MAX).stdout.strip()
-
-
-def wait_until(description: str, condition: Callable[[], bool]) -> None:
-    start = time.monotonic()
-    while not condition():
-        if time.monotonic() - start > WAIT_SECONDS_MAX:
-            sys.exit(f"FAILED: timed out until {description}")
-        time.sleep(0.2)
-    print(f"ok: {description} ({time.monotonic() - start:.1f} s)", flush=True)
 
 
 def master() -> int:
@@ -182,21 +171,29 @@ def upgrade(deployment: Deployment, old: Path) -> None:
                lambda: len({cli(port, "DEBUG", "DIGEST") for port in SERVERS} - {""}) == 1 and is_settled())
     lost = {f"key{number}" for number in writer.acknowledged} - set(cli(master(), "KEYS", "*").split())
     print(f"{len(lost)} of {len(writer.acknowledged)} acknowledged writes were lost")
-    sys.exit(1 if lost else 0)
+    if lost:
+        sys.exit(1)
 
 
 def main() -> None:
-    if len(sys.argv) != 2:
+    if len(sys.argv) < 2 or not set(sys.argv[2:]) <= set(MODES):
         sys.exit(__doc__)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     old = Path(sys.argv[1]).resolve()
     directory = Path(tempfile.mkdtemp(prefix="vedette-upgrade-"))
     print(f"Logs are in {directory}", flush=True)
-    deployment = Deployment(directory, old)
-    try:
-        upgrade(deployment, old)
-    finally:
-        deployment.close()
+    has_voters = "  cluster " in subprocess.run([old / "bin/vedette", "--help"], capture_output=True, text=True).stdout
+    if not has_voters:
+        print("The old build has neither quorum mode nor cluster mode.")
+    for mode in sys.argv[2:] or (MODES if has_voters else MODES[:1]):
+        print(f"Mode: {mode}", flush=True)
+        if mode == "sentinel":
+            with contextlib.closing(Deployment(directory, old)) as classic:
+                upgrade(classic, old)
+        else:
+            deployment = upgrade_modes.QuorumGroup(directory) if mode == "quorum" else upgrade_modes.Cluster(directory)
+            with contextlib.closing(deployment):
+                upgrade_modes.upgrade(deployment, old)
 
 
 if __name__ == "__main__":
