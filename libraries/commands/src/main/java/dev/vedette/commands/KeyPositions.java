@@ -95,6 +95,9 @@ public final class KeyPositions {
         if (spec.find() instanceof KeySpec.Range range) {
             step = range.step();
             last = lastOfRange(range, args, first);
+            if (range.lastKey() == -1 && first == args.count() && !keys.isEmpty()) {
+                return true; // further keys are optional, as the sources of PFMERGE are
+            }
         } else if (spec.find() instanceof KeySpec.KeyNum keyNum) {
             int countArg = begin + keyNum.countIndex();
             if (countArg >= args.count() || !args.isInteger(countArg)) {

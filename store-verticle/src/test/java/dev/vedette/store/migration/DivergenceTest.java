@@ -3,6 +3,7 @@ package dev.vedette.store.migration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Args;
@@ -256,6 +257,8 @@ class DivergenceTest {
             send(words);
             if (master.store.dataset.persistence.dirty != changes) {
                 effective.merge(command.fullName(), 1, Integer::sum);
+                // A migration forwards only the commands whose keys it can locate.
+                assertNotNull(KeyPositions.of(command, Args.of(ByteText.bytes(words))), "the keys are not found");
             }
         }
 
