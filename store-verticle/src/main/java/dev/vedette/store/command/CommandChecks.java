@@ -166,10 +166,9 @@ public final class CommandChecks {
                 && !dataset.control.writeQuorum;
     }
 
-    /** With a write quorum, a cluster node may wait for RECOVER-SHARD. DBSIZE then shows its own data, as in Redis Cluster. */
+    /** As in Redis Cluster, DBSIZE describes a node's own data even while the node serves no slot. */
     private boolean inspectsClusterNode(Command command) {
-        boolean waits = dataset.control.awaitsClusterRole && dataset.control.writeQuorum;
-        return waits && command.name().equals("dbsize");
+        return dataset.control.awaitsClusterRole && command.name().equals("dbsize");
     }
 
     /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */

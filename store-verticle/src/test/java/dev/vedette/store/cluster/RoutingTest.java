@@ -189,7 +189,8 @@ class RoutingTest {
 
         ClusterNode restarted = new ClusterNode(home, "save \"\"");
         MemoryClient operator = restarted.server.client();
-        assertEquals("CLUSTERDOWN The cluster is down", restarted.run(operator, "DBSIZE"));
+        assertEquals("CLUSTERDOWN The cluster is down", restarted.run(operator, "KEYS *"));
+        assertEquals("0", restarted.run(operator, "DBSIZE"));
         assertEquals("OK", restarted.run(operator, "FLUSHALL"));
         assertEquals("OK", restarted.run(operator, "CLUSTER RESET"));
         assertEquals("0", restarted.run(operator, "DBSIZE"));
