@@ -54,7 +54,7 @@ lint: ## Lint and type-check the Python, shell and JavaScript files and the work
 	@. scripts/tools-env.sh && scripts/lint/lint.py
 
 check: lint test-checker ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
-	$(MVN) -T 2 test -Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10
+	$(MVN) -T 2 test -Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10 -Dvedette.divergence.commands=10000
 
 test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
