@@ -135,3 +135,6 @@ tests:
           - exp_labels: { instance: "s:26379", master_name: m, state: blocked, role: leader, severity: critical }
             exp_annotations:
               summary: "m cannot commit writes. Run SENTINEL QUORUM STATUS on s:26379."
+      - alertname: QuorumGroupBlocked
+        eval_time: 0m
+        exp_alerts: []

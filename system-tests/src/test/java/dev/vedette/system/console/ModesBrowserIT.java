@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -152,8 +153,9 @@ class ModesBrowserIT {
     private void removesAndAddsAShard(WatchedDeployment cluster) throws Exception {
         List<VedetteNode> masters = new ArrayList<>(cluster.redis().masters());
         String leader = browser.awaitText(".voters li:has(.info) a", ":");
-        masters.removeIf(master -> Stream.concat(Stream.of(master), cluster.replicasOf(master).stream())
-                .noneMatch(node -> node.address().equals(leader)));
+        masters.sort(
+                Comparator.comparing(master -> Stream.concat(Stream.of(master), cluster.replicasOf(master).stream())
+                        .noneMatch(node -> node.address().equals(leader))));
         VedetteNode leaving = masters.getFirst();
         String shard = Stream.concat(Stream.of(leaving), cluster.replicasOf(leaving).stream())
                 .map(VedetteNode::address)

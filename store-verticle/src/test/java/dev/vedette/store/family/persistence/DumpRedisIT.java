@@ -183,7 +183,7 @@ class DumpRedisIT {
                     seen.append('\n')
                             .append(key)
                             .append(' ')
-                            .append(ask(server, "OBJECT", "ENCODING", key).text())
+                            .append(encodingAsInRedis70(server, key))
                             .append(ask(server, "PEXPIRETIME", key));
                     if (i % 8 == 7) {
                         seen.append(
@@ -193,6 +193,16 @@ class DumpRedisIT {
             }
         }
         return seen.toString();
+    }
+
+    /** Lists and sets have had the listpack encoding only since Redis 7.2. */
+    private static String encodingAsInRedis70(Server server, String key) throws Exception {
+        String encoding = String.valueOf(ask(server, "OBJECT", "ENCODING", key).text());
+        return switch (ask(server, "TYPE", key).text() + " " + encoding) {
+            case "list listpack" -> "quicklist";
+            case "set listpack" -> "hashtable";
+            default -> encoding;
+        };
     }
 
     @ParameterizedTest
