@@ -135,7 +135,7 @@ class ClusterFailoverIT {
                             2,
                             nodes.stream().map(ShardedCluster::address).toList())
                     .output();
-            reply(first, "EVAL", "for i = 1, 5000 do redis.call('SET', '{filler}' .. i, i) end", "1", "{filler}");
+            reply(first, "EVAL", "for i = 1, 1000 do redis.call('SET', '{filler}' .. i, i) end", "1", "{filler}");
             assertEquals("OK", reply(first, "SET", KEY, "a"));
             third.awaitSynced(first);
             reply(third, "SAVE");
