@@ -31,15 +31,6 @@ final class Selection {
                 && FailoverViability.reasonAgainst(t, master, replica) == null;
     }
 
-    static boolean anyEligible(StepContext t, Master master) {
-        for (Replica replica : master.replicas()) {
-            if (eligible(t, master, replica)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Returns true if there are eligible replicas and all of them have replied to INFO since {@code sinceMs}. */
     static boolean complete(StepContext t, Master master, long sinceMs) {
         boolean any = false;
