@@ -93,7 +93,7 @@ def summary(results: Results) -> str:
     return "\n\n".join([
         "# Benchmark results",
         paragraph(f"Vedette at commit {results.commit} beside {listed(results.peers)}, measured on {results.date} ({results.machine})."
-                  " The servers take turns, and the load generator shares their cores. Differences under 15 % can be noise. The"
+                  " The servers alternate, and the load generator shares their cores. Differences under 15 % can be noise. The"
                   f" [full tables](tables.md) have every figure and its method. `bench/run {results.plan} --publish` generates this page."),
         "## Throughput",
         "![Vedette's throughput divided by each peer's](charts/throughput.svg)",
@@ -127,7 +127,7 @@ def full_tables(results: Results) -> str:
 def headline(results: Results) -> str:
     means = command_means(results, RATE)
     figures = [
-        ("Ten commands, requests/s: no pipeline / pipeline of 64", [means[0], means[-1]]),
+        ("Mean of ten commands, requests/s: no pipeline / pipeline of 64", [means[0], means[-1]]),
         ("SET with two replicas, requests/s", [required(results, "workloads/replicas/p1", RATE)]),
         ("SET with `appendfsync always`, requests/s", [required(results, "workloads/always/p1", RATE)]),
         ("A job-queue script, requests/s", [required(results, "workloads/scripts/job-queue/p1", RATE)]),
@@ -136,8 +136,9 @@ def headline(results: Results) -> str:
         (f"Master killed, ms until the next write (`down-after-milliseconds {failovers.DOWN_AFTER_MS}`)",
          [required(results, failovers.KILL, failovers.FIRST_WRITE)])]
     lines = [[title, *(" / ".join(number(row.median(name)) for row in rows) for name in results.versions)] for title, rows in figures]
-    return (paragraph(f"Measured with 50 clients on one machine ({results.machine}) that also ran the load generator. The"
-                      " [results page](docs/benchmarks/latest.md) has charts and methods, and lists where Vedette is behind.")
+    return (paragraph(f"Measured at commit {results.commit} with 50 clients, on one machine ({results.machine}) that also ran the load"
+                      " generator. The [results page](docs/benchmarks/latest.md) has charts and methods, and lists where Vedette is"
+                      " behind.")
             + "\n\n" + table(["", *results.versions], lines))
 
 
