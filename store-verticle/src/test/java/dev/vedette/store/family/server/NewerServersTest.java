@@ -14,9 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the commands with recordings of Redis 8.8 and Valkey 9.1. {@link NewerServersLive} keeps those true. */
+/** Compares the commands with recordings of Redis 8.8 and Valkey 9.1. {@link NewerServersLive} verifies the recordings. */
 class NewerServersTest {
 
     private final ServerFacts ours;
@@ -47,9 +48,17 @@ class NewerServersTest {
         Set<String> listed = Pattern.compile("`([A-Z][^`]*)`")
                 .matcher(section)
                 .results()
-                .map(match -> match.group(1))
+                .flatMap(match -> perToken(match.group(1)))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(missing, listed);
+    }
+
+    /** The recordings list each token of an option separately, so "COMMAND ... NO ONE" stands for two entries. */
+    private static Stream<String> perToken(String entry) {
+        String[] parts = entry.split(" \\.\\.\\. ", 2);
+        return parts.length == 1
+                ? Stream.of(entry)
+                : Stream.of(parts[1].split(" ", -1)).map(token -> parts[0] + " ... " + token);
     }
 
     /** {@link CommandTableRedisIT} checks the older commands. */
