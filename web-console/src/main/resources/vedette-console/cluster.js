@@ -4,6 +4,7 @@ import {now} from './live.js';
 import {ClusterOperations} from './operating/cluster-operations.js';
 import {badge, share, table} from './operating/parts.js';
 import {h} from './preact.js';
+import {isUnconfirmed} from './quorum.js';
 import {href} from './route.js';
 import {total} from './series.js';
 import {may} from './session.js';
@@ -55,8 +56,9 @@ export function ClusterCard({state, cluster}) {
     return `${others.filter(id => state.nodes.get(id)?.silent === false).length} / ${others.length}`;
   };
   const impaired = state.families.some(group => group.level === 'alert' && shards.some(shard => shard.master === group.master));
+  const status = cluster.state === 'ok' && shards.some(shard => isUnconfirmed(state, shard.master)) ? 'unknown' : cluster.state;
   return h('section', {class: 'panel cluster'},
-    h('div', {class: 'panelhead'}, h('h2', null, t('ui.cluster')), impaired && cluster.state === 'ok' ? badge('alert', t('ui.partly-down')) : badge(...STATES[cluster.state]),
+    h('div', {class: 'panelhead'}, h('h2', null, t('ui.cluster')), impaired && cluster.state === 'ok' ? badge('alert', t('ui.partly-down')) : badge(...STATES[status]),
       h('span', {class: 'hint'}, t('ui.n-shards-assigned-16', {shards: shards.length, assigned: count(cluster.assignedSlots)}))),
     may('operator') && h(ClusterOperations, {state, cluster}),
     h('div', {class: 'slotmap', role: 'img', 'aria-label': t('ui.slots-by-shard')},

@@ -71,7 +71,7 @@ export function Headline({state, brief, notices}) {
   if (!headline) return null;
   // A routine check is only shown in the header, so that the page does not jump.
   const all = headline.level === 'off' ? [headline] : [...state.conditions, headline.recent].filter(condition =>
-    condition && condition.code !== 'checking' && (notices || condition.level !== 'info'));
+    condition && !['checking', 'commit-unconfirmed'].includes(condition.code) && (notices || condition.level !== 'info'));
   if (all.length === 0) return null;
   const shown = brief ? 1 : ROWS_MAX;
   const running = state.failovers.find(f => f.running);

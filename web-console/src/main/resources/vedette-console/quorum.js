@@ -12,7 +12,15 @@ import {count} from './words.js';
 /** @type {Record<string, [string, string]>} */
 const STATUS = {
   ok: ['ok', t('ui.committing')], activating: ['warn', t('ui.activating')], blocked: ['alert', t('ui.writes-blocked')], waiting: ['alert', t('ui.waiting-for-voters')],
+  unconfirmed: ['off', t('ui.unknown')],
 };
+
+/**
+ * Returns whether the console lacks recent evidence that the master can commit.
+ * @param {State} state
+ * @param {string} master
+ */
+export const isUnconfirmed = (state, master) => state.conditions.some(condition => condition.code === 'commit-unconfirmed' && condition.nodes.includes(master));
 
 /**
  * Returns the INFO of the group's master, or that of a replica while the master is unreachable; undefined if the mode is off.
@@ -48,7 +56,8 @@ export function Quorum({state, group}) {
   const blocked = state.conditions.find(condition => condition.code === 'quorum-blocked' && group.members.includes(condition.nodes[0]));
   const members = inSyncSet(info);
   const number = (/** @type {string} */ field) => count(Number(info[field] ?? -1));
-  const code = info.quorum_status === 'ok' && blocked ? 'blocked' : info.quorum_status;
+  const unconfirmed = isUnconfirmed(state, group.master) && 'unconfirmed';
+  const code = info.quorum_status === 'ok' ? (blocked && 'blocked') || unconfirmed || 'ok' : info.quorum_status;
   const status = code === 'ok' && voters?.majority === '0' ? ['warn', t('ui.no-voter-majority')] : STATUS[code];
   return h('section', {class: 'panel', id: 'quorum'},
     h('div', {class: 'panelhead'}, h('h2', null, t('ui.quorum-mode')), badge(...(/** @type {[string, string]} */ (status) ?? ['alert', t('ui.no-master-reachable')]))),

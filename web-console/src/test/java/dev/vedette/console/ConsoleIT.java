@@ -16,6 +16,7 @@ import dev.vedette.wire.resp.RespEncoder;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.NetServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -392,6 +394,27 @@ class ConsoleIT {
         HttpResponse<String> response =
                 post("{\"node\":\"" + node + "\",\"line\":\"PING\"}", "Content-Type", "application/json");
         assertEquals("PONG", new JsonObject(response.body()).getString("text"));
+    }
+
+    @Test
+    void noticesAClosedConnectionBeforeTheNextPoll() throws Exception {
+        NetServer node = vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(bytes -> socket.write(bulk("role:master\r\n"))))
+                .listen(0, "127.0.0.1")
+                .await(LIMIT_S, TimeUnit.SECONDS);
+        console = deploy(new ConsoleOptions()
+                .withPort(0)
+                .withPollMillis(60_000)
+                .withSilentAfterMillis(600_000)
+                .withNodes(List.of("127.0.0.1:" + node.actualPort())));
+        Callable<String> level = () -> state().getJsonObject("headline").getString("level");
+        Eventually.holds("the first poll", () -> assertEquals("ok", level.call()));
+
+        long closedNanos = System.nanoTime();
+        node.close();
+
+        Eventually.holds("the failed poll", () -> assertEquals("unknown", level.call()));
+        assertTrue(System.nanoTime() - closedNanos < TimeUnit.SECONDS.toNanos(30));
     }
 
     /** A node that answers only whom it lets in; the answers by the last word of the command that they are for. */

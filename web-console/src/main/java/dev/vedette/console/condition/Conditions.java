@@ -74,6 +74,7 @@ public final class Conditions {
             found.addAll(AbsenceRules.of(view, blamed));
             found.addAll(ofFailover);
         }
+        found.addAll(CommitRules.of(view, found));
         if (found.stream().allMatch(condition -> condition.severity() == Severity.INFO)
                 && (isUnsure(view) || !ofFailover.isEmpty())) {
             found.add(Condition.of(Severity.UNKNOWN, "checking", List.of()));

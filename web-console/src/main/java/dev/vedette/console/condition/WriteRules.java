@@ -92,7 +92,7 @@ final class WriteRules {
                     "needed",
                     quorum.minimum(),
                     "advice",
-                    quorum.advice());
+                    quorum.advice(master.isClusterNode()));
         } else if (quorum.status().equals("activating")) {
             add(Severity.WARN, "quorum-activating");
         }

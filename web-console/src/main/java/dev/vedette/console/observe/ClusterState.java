@@ -127,6 +127,7 @@ public final class ClusterState {
             node.updateSentinelViews(nowMillis);
         } else {
             node.noteRefusals(before, nowMillis);
+            node.noteCommits(before);
             noteWrites(node, before, nowMillis);
             node.history.add(new History.Sample(
                     nowMillis,

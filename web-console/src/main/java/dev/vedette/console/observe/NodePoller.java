@@ -52,6 +52,8 @@ public final class NodePoller {
 
         boolean busy;
         boolean ended;
+        /** Limits the extra polls to one per interval, in case a peer closes every connection after its reply. */
+        boolean mayPollEarly;
         /** Number of consecutive authentication failures. */
         int refusals;
 
@@ -62,6 +64,22 @@ public final class NodePoller {
         }
 
         void poll() {
+            mayPollEarly = true;
+            send();
+        }
+
+        /** A node that crashes closes its connections, so polling at once reveals the failure before the next interval. */
+        private void use(NodeLink fresh) {
+            link = fresh;
+            fresh.ended().onComplete(closed -> {
+                if (mayPollEarly && !busy && fresh.equals(link)) {
+                    mayPollEarly = false;
+                    send();
+                }
+            });
+        }
+
+        private void send() {
             if (busy || ended) {
                 return;
             }
@@ -69,7 +87,7 @@ public final class NodePoller {
             NodeLink open = link;
             Future<NodeLink> ready = open != null && !open.isClosed()
                     ? Future.succeededFuture(open)
-                    : NodeLink.open(client, encryption, address, login(address)).onSuccess(fresh -> link = fresh);
+                    : NodeLink.open(client, encryption, address, login(address)).onSuccess(this::use);
             ready.compose(used -> used.call(List.of("INFO", "everything")))
                     .compose(NodePoller::unlessError)
                     .timeout(ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
@@ -92,7 +110,7 @@ public final class NodePoller {
             if (NodeView.isRefusal(problem)
                     && ++refusals < options.logins().at(address).size()) {
                 tryNextLogin(address);
-                poll(); // The node may be a sentinel, which has separate credentials.
+                send(); // The node may be a sentinel, which has separate credentials.
                 return;
             }
             refusals = 0;

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param sentinelViews a sentinel's view of each master
  * @param recentRefusal the error code, such as {@code OOM}, if the node recently rejected writes; otherwise empty
  * @param paused whether the node is known to hold writes because of CLIENT PAUSE
+ * @param commitsStalled whether a master in quorum mode has held replies since its previous report without committing
  * @param probed the state that INFO does not show
  * @param vote a sentinel's latest vote; empty if the console has seen none
  * @param info the complete INFO output
@@ -51,6 +52,7 @@ public record NodeView(
         List<SentinelView> sentinelViews,
         String recentRefusal,
         boolean paused,
+        boolean commitsStalled,
         Probed probed,
         String vote,
         InfoFields info) {

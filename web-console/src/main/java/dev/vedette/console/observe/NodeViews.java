@@ -118,6 +118,7 @@ final class NodeViews {
                 node.isSentinel() ? node.sentinelViews() : List.of(),
                 node.recentRefusal(nowMillis),
                 node.holdsWrites || nowMillis < node.pausedUntilMillis,
+                node.commitsStalled,
                 node.probed,
                 node.isSentinel() ? events.vote(node.id) : "",
                 info);
@@ -235,6 +236,7 @@ final class NodeViews {
                 "",
                 List.of(),
                 "",
+                false,
                 false,
                 Probed.NOTHING,
                 "",

@@ -38,6 +38,8 @@ final class TrackedNode {
     /** Whether the latest pause probe is blocked. */
     boolean holdsWrites;
 
+    boolean commitsStalled;
+
     Probed probed = Probed.NOTHING;
     private final Map<String, NodeView.SentinelView> sentinelViews = new HashMap<>();
     InfoFields info = InfoFields.EMPTY;
@@ -125,6 +127,13 @@ final class TrackedNode {
                 refusedMillis = nowMillis;
             }
         }
+    }
+
+    /** Detects replies that wait for a commit in two consecutive reports, with no commit in between. */
+    void noteCommits(InfoFields before) {
+        commitsStalled = before.number("quorum_held_replies", 0) > 0
+                && info.number("quorum_held_replies", 0) > 0
+                && before.text("quorum_committed_offset").equals(info.text("quorum_committed_offset"));
     }
 
     private static long refusals(InfoFields info, String error) {

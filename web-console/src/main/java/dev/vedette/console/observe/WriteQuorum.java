@@ -49,8 +49,11 @@ public record WriteQuorum(String status, long minimum, List<String> inSync, Stri
         return Message.exists(code) ? Message.of(code) : Message.verbatim(blockedCode.isEmpty() ? status : blockedCode);
     }
 
-    public Message advice() {
-        String code = "quorum." + blockedCode + ".advice";
+    /** Returns the remedy. Those that name sentinels have another wording in cluster mode. */
+    public Message advice(boolean clusterMode) {
+        String general = "quorum." + blockedCode + ".advice";
+        String ofCluster = "quorum." + blockedCode + ".cluster.advice";
+        String code = clusterMode && Message.exists(ofCluster) ? ofCluster : general;
         return Message.exists(code) ? Message.of(code) : Message.verbatim(blockedAdvice);
     }
 }

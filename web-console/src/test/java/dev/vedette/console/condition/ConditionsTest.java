@@ -19,6 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is said of a master (6379), its replica (6380) and their sentinel (26379), which are well but for one thing. */
 class ConditionsTest {
@@ -239,7 +240,7 @@ class ConditionsTest {
     void quorumModeNeedsAMajorityAndAnInSyncReplica(String status, String inSync, int majority, String code) {
         family(
                 "quorum_status:" + status + "|quorum_in_sync:" + MASTER + " " + inSync
-                        + "|quorum_blocked_reason:too_few_copies",
+                        + "|quorum_blocked_reason:too_few_copies|slave0:state=online,lag=0",
                 "",
                 "quorum0:name=m,majority=" + majority);
         assertEquals(code, String.join(" ", codes()));
@@ -253,11 +254,68 @@ class ConditionsTest {
         "ok, 16000, slots-unassigned"
     })
     void clusterModeNeedsEverySlotServed(String clusterState, int lastSlot, String code) {
-        report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1");
+        clusterOfOne("", clusterState, lastSlot);
+        assertEquals(code, codes().getFirst());
+    }
+
+    private void clusterOfOne(String info, String clusterState, int lastSlot) {
+        report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1|" + info);
         ShardMap.Shard shard = new ShardMap.Shard(
                 List.of(new ShardMap.Range(0, lastSlot)), List.of(new ShardMap.Member(MASTER, "a", true, "online")));
         state.probed(MASTER, new Probed(Map.of(), clusterState, new ShardMap(List.of(shard)), List.of()));
-        assertEquals(code, codes().getFirst());
+    }
+
+    private void quorumGroup(String ofMaster) {
+        family(
+                "quorum_status:ok|quorum_in_sync:" + MASTER + " " + REPLICA + "|slave0:state=online,lag=1|" + ofMaster,
+                "",
+                "quorum0:name=m,majority=1");
+    }
+
+    private void assertUnconfirmed() {
+        assertEquals("unknown", headline().level());
+        assertEquals("commit-unconfirmed", codes().getFirst());
+        assertEquals(List.of(MASTER), conditions().getFirst().nodes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slave0:state=online,lag=2", "slave0:state=wait_bgsave,lag=0", "slave0:"})
+    void anIdleMasterIsNotHealthyOnceAnInSyncReplicaStopsAcknowledging(String link) {
+        quorumGroup("slave1:state=online,lag=9");
+        assertEquals("ok", headline().level(), "a replica outside the set delays no commit");
+        quorumGroup(link);
+        assertUnconfirmed();
+    }
+
+    @Test
+    void aMasterThatHoldsRepliesIsHealthyOnlyWhileItCommits() {
+        quorumGroup("quorum_held_replies:0|quorum_committed_offset:100");
+        quorumGroup("quorum_held_replies:5|quorum_committed_offset:100");
+        assertEquals("ok", headline().level());
+        quorumGroup("quorum_held_replies:5|quorum_committed_offset:200");
+        assertEquals("ok", headline().level());
+        quorumGroup("quorum_held_replies:5|quorum_committed_offset:200");
+        assertUnconfirmed();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aShardIsNotHealthyOnceItsMastersReportIsOverdue(boolean clusterMode) {
+        if (clusterMode) {
+            clusterOfOne("", "ok", 16383);
+        } else {
+            quorumGroup("");
+        }
+        nowMillis += CommitRules.REPORT_AGE_MILLIS_MAX;
+        assertEquals("Healthy", headline().title().text());
+        nowMillis++;
+        assertUnconfirmed();
+    }
+
+    @Test
+    void theAdviceForABlockedShardNamesNoSentinels() {
+        clusterOfOne("quorum_status:waiting|quorum_blocked_reason:not_promoted", "fail", 16383);
+        assertTrue(headline().advice().text().endsWith("use CLUSTER RECOVER-SHARD."));
     }
 
     @Test

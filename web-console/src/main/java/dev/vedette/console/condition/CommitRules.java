@@ -1,0 +1,58 @@
+package dev.vedette.console.condition;
+
+import dev.vedette.console.condition.Condition.Severity;
+import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.WriteQuorum;
+import dev.vedette.info.InfoFields;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Requires recent evidence that each master in quorum mode or cluster mode can commit. Failure detection takes seconds, and an
+ * idle master reports {@code ok} until it next waits for its replicas.
+ */
+final class CommitRules {
+    /** Nodes report once per second. */
+    static final long REPORT_AGE_MILLIS_MAX = 1500;
+
+    /** Replicas acknowledge once per second, and INFO counts whole seconds. */
+    private static final long ACK_AGE_SECONDS_MAX = 1;
+
+    private CommitRules() {}
+
+    /** Returns one condition for all masters without evidence, except those that a known problem already names. */
+    static List<Condition> of(ClusterView view, List<Condition> known) {
+        List<NodeView> unconfirmed = view.nodes().stream()
+                .filter(node -> node.role().equals("master") && node.isReporting())
+                .filter(master -> !isConfirmed(master, view.nowMillis()))
+                .filter(master -> known.stream()
+                        .noneMatch(problem -> problem.severity() == Severity.ALERT
+                                && problem.nodes().contains(master.id())))
+                .toList();
+        return unconfirmed.isEmpty()
+                ? List.of()
+                : List.of(Condition.of(Severity.UNKNOWN, "commit-unconfirmed", Words.ids(unconfirmed)));
+    }
+
+    private static boolean isConfirmed(NodeView master, long nowMillis) {
+        WriteQuorum quorum = WriteQuorum.of(master.info());
+        boolean isFresh = master.problem().isEmpty() && nowMillis - master.seenMillis() <= REPORT_AGE_MILLIS_MAX;
+        if (!quorum.isActive()) {
+            return isFresh || !master.isClusterNode();
+        }
+        return isFresh
+                && !master.commitsStalled()
+                && acknowledging(master.info()) >= quorum.inSync().size() - 1;
+    }
+
+    /** Counts the replicas instead of matching them, because the in-sync set may list them under other addresses. */
+    private static long acknowledging(InfoFields info) {
+        return info.sections().getOrDefault("Replication", Map.of()).entrySet().stream()
+                .filter(field -> field.getKey().matches("slave\\d+"))
+                .map(field -> InfoFields.parts(field.getValue()))
+                .filter(replica -> "online".equals(replica.get("state"))
+                        && InfoFields.whole(replica.getOrDefault("lag", ""), Long.MAX_VALUE) <= ACK_AGE_SECONDS_MAX)
+                .count();
+    }
+}
