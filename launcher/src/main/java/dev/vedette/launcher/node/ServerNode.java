@@ -265,6 +265,15 @@ public final class ServerNode {
         });
     }
 
+    /**
+     * Drops all clients and ends the store's background work without saving, as the exit of a process would. For a host that
+     * outlives the server: call it on the event loop, then close Vert.x.
+     */
+    public void halt() {
+        store().halt();
+        dataDirectory.release();
+    }
+
     private Future<Void> stopVoter() {
         ClusterVoter running = voter;
         voter = null;

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** An authority of a test's own, and what it vouches for, as files in a folder: {@code ca.crt}, NAME.crt and NAME.key. */
+/** A test's own CA and the certificates that it has signed, as files in a directory: {@code ca.crt}, NAME.crt and NAME.key. */
 public final class Certificates {
 
     private final Path folder;
@@ -18,7 +18,7 @@ public final class Certificates {
         this.authority = authority;
     }
 
-    /** A new authority, whose certificate is in {@code ca.crt} of that folder. */
+    /** Creates a CA, and writes its certificate to {@code ca.crt} in the directory. */
     public static Certificates in(Path folder) throws Exception {
         X509Bundle authority = new CertificateBuilder()
                 .ecp256()
@@ -30,12 +30,12 @@ public final class Certificates {
         return new Certificates(folder, authority);
     }
 
-    /** Makes a certificate and its key; one of that name is replaced. */
+    /** Creates a certificate and its key, replacing any of that name. */
     public Certificates issue(String name) throws Exception {
         return issue(name, CertificateBuilder.Algorithm.ecp256);
     }
 
-    /** As {@link #issue(String)}, with a key of that kind. */
+    /** Like {@link #issue(String)}, with the given key algorithm. */
     public Certificates issue(String name, CertificateBuilder.Algorithm algorithm) throws Exception {
         write(
                 name,
@@ -65,7 +65,7 @@ public final class Certificates {
         return folder.resolve(name + ".key");
     }
 
-    /** Directives for a server with that certificate, which asks clients for theirs. */
+    /** Returns the TLS directives for a server with that certificate, which requires client certificates. */
     public List<String> directives(String name) {
         return List.of(
                 "tls-cert-file " + certificate(name), "tls-key-file " + key(name), "tls-ca-cert-file " + authority());

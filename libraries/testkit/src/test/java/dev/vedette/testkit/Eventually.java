@@ -14,26 +14,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Eventually {
 
-    /** What takes longer never comes, however busy the machine is. */
+    /** The default timeout. It is long enough for a very busy machine. */
     public static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static final long PAUSE_MICROS_MIN = 1_000;
     private static final long PAUSE_MICROS_MAX = 50_000;
     private static final int SHOWN_CHARS_MAX = 20_000;
 
-    /** Asks for something that changes. */
+    /** Reads a value that changes. */
     @FunctionalInterface
     public interface Question<T extends @Nullable Object> {
         T ask() throws Exception;
     }
 
-    /** Assertions that will hold at the same time. */
+    /** Assertions that must hold in the same attempt. */
     @FunctionalInterface
     public interface Claim {
         void check() throws Exception;
     }
 
-    /** Thrown by a question when what is waited for cannot come any more. */
+    /** Ends a wait early, because its condition can no longer become true. */
     public static final class Hopeless extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -44,12 +44,12 @@ public final class Eventually {
 
     private Eventually() {}
 
-    /** Waits until the answer is {@code wanted}. */
+    /** Waits until the value equals {@code wanted}. */
     public static void equal(String what, Object wanted, Question<? extends @Nullable Object> question) {
         match(what + " is " + wanted, question, wanted::equals);
     }
 
-    /** Waits for an answer that is as wanted, and returns it. */
+    /** Waits for a value that satisfies the predicate, and returns it. */
     public static <T extends @Nullable Object> T match(String what, Question<T> question, Predicate<? super T> wanted) {
         return await(LIMIT, what, () -> {
             T answer = question.ask();
@@ -65,7 +65,7 @@ public final class Eventually {
         holds(LIMIT, what, claim);
     }
 
-    /** Waits until no assertion fails, where the time that this may take is part of what is tested. */
+    /** Waits until no assertion fails. Use this variant only if the time limit itself is under test. */
     public static void holds(Duration limit, String what, Claim claim) {
         await(limit, what, () -> {
             claim.check();
@@ -77,7 +77,7 @@ public final class Eventually {
         long began = System.nanoTime();
         long pauseMicros = PAUSE_MICROS_MIN;
         while (true) {
-            // Read before the question: a thread that stood still for long asks once more.
+            // Checked before the attempt, so that a thread that was paused for long tries once more.
             boolean last = System.nanoTime() - began > limit.toNanos();
             try {
                 return question.ask();
@@ -116,7 +116,7 @@ public final class Eventually {
         return new AssertionError("Interrupted while waiting until " + what);
     }
 
-    /** Of a long text, such as a log, the end. */
+    /** Truncates a long text, such as a log, to its end. */
     private static String shown(String answer) {
         int cut = answer.length() - SHOWN_CHARS_MAX;
         return cut > 0 ? "..." + answer.substring(cut) : answer;

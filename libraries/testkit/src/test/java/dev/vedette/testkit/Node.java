@@ -14,12 +14,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server or a sentinel with a home of its own: its configuration file, its data, its log. May be started, ended and
- * started again; the log goes on in the same file.
+ * A server or a sentinel with its own directory for the configuration file, the data and the log. It can be stopped and
+ * restarted; all runs append to the same log.
  */
 public final class Node implements AutoCloseable {
 
-    /** What a node is. */
     public enum Kind {
         SERVER,
         SENTINEL
@@ -31,9 +30,10 @@ public final class Node implements AutoCloseable {
     private final Path home;
     private final int port;
     private final Map<String, String> environment = new HashMap<>();
-    private @Nullable RunningProgram process;
+    private @Nullable Runner runner;
+    private Runner.@Nullable Run process;
 
-    /** A node that is not configured and does not run yet. */
+    /** Creates a node, without configuring or starting it. */
     public Node(Maker maker, Kind kind, Path home, int port) {
         this.maker = maker;
         this.program = maker.program(kind);
@@ -42,28 +42,35 @@ public final class Node implements AutoCloseable {
         this.port = port;
     }
 
-    /** A server that runs and answers, in {@code home} on a port of its own. */
+    /** Starts a server in {@code home} on a reserved port, and waits until it serves. */
     public static Node server(Maker maker, Path home, String... config) throws IOException {
-        return server(maker, maker.program(Kind.SERVER), home, config);
+        return server(null, maker, home, config);
+    }
+
+    /** Starts a server with {@code runner} if it is Vedette's, and otherwise as a process. */
+    public static Node server(@Nullable Runner runner, Maker maker, Path home, String... config) throws IOException {
+        return server(runner, maker, maker.program(Kind.SERVER), home, config);
     }
 
     /** Starts a server from a particular program, such as a {@link Peer}'s. */
-    static Node server(Maker maker, String program, Path home, String... config) throws IOException {
+    static Node server(@Nullable Runner runner, Maker maker, String program, Path home, String... config)
+            throws IOException {
         Node node = new Node(maker, Kind.SERVER, home, Ports.reserve());
         node.program = program;
+        node.runner = maker == Maker.VEDETTE ? runner : null;
         node.configure(List.of(config));
         node.start();
         node.awaitServing();
         return node;
     }
 
-    /** Writes the configuration file anew: port, address and home, then these lines. */
+    /** Replaces the configuration file with the port, address and directory, followed by these lines. */
     public void configure(List<String> lines) throws IOException {
         Files.createDirectories(home);
         List<String> all = new ArrayList<>(List.of("port " + port, "bind 127.0.0.1", "dir " + home));
         all.addAll(lines);
         if (maker == Maker.VEDETTE && kind == Kind.SERVER) {
-            // Tests ask what servers do, not how fast. The last line, since errors name lines by number.
+            // Tests need no warm-up. The line comes last, because error messages have line numbers.
             all.add("warm-up no");
         }
         Files.write(file("node.conf"), all);
@@ -74,21 +81,22 @@ public final class Node implements AutoCloseable {
         environment.put(name, value);
     }
 
-    /** Starts the process; it may not answer yet. */
+    /** Starts the node without waiting until it serves. */
     public void start(String... arguments) throws IOException {
         if (process != null && process.isAlive()) {
-            throw new IllegalStateException(this + " runs already");
+            throw new IllegalStateException(this + " is already running");
         }
-        process = Program.of(program, "node.conf", List.of(arguments))
-                .in(home)
-                .env(environment)
-                .start(file("log"), file("stderr"));
+        List<String> all = new ArrayList<>(List.of("node.conf"));
+        all.addAll(List.of(arguments));
+        process = runner != null
+                ? runner.start(home, all)
+                : Program.of(program, all).in(home).env(environment).start(file("log"), file("stderr"));
     }
 
-    /** Waits until the node answers PING and has loaded its data. */
+    /** Waits until the node replies to PING and has loaded its data. */
     public void awaitServing() {
         Eventually.match(
-                this + " answers and has loaded its data",
+                this + " replies and has loaded its data",
                 () -> {
                     checkAlive();
                     try (TestClient client = connect()) {
@@ -100,23 +108,27 @@ public final class Node implements AutoCloseable {
 
     private void checkAlive() throws IOException {
         if (!process().isAlive()) {
-            throw process().exited();
+            throw new Eventually.Hopeless("the process has exited:\n" + lossy("log") + lossy("stderr"));
         }
     }
 
-    /** A new connection. */
+    /** Reads a file as UTF-8, replacing invalid bytes. */
+    private String lossy(String name) throws IOException {
+        return new String(Files.readAllBytes(file(name)), StandardCharsets.UTF_8);
+    }
+
     public TestClient connect() throws IOException {
         return new TestClient(port);
     }
 
-    /** One field of INFO. */
+    /** Returns an INFO field, and asserts that it exists. */
     public String info(String section, String field) throws IOException {
         try (TestClient client = connect()) {
             return client.info(section, field);
         }
     }
 
-    /** Waits until a field of INFO has that value; not answering is not having it. */
+    /** Waits until an INFO field has this value. Retries if the node is unreachable. */
     public void awaitInfo(String section, String field, String value) {
         Eventually.equal(field + " of " + this, value, () -> {
             checkAlive();
@@ -124,22 +136,22 @@ public final class Node implements AutoCloseable {
         });
     }
 
-    /** Makes this server a replica of that one. */
+    /** Makes this server a replica of {@code master}. */
     public void follow(Node master) throws IOException {
         try (TestClient client = connect()) {
             client.text("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
         }
     }
 
-    /** Waits until the link to the master works. */
+    /** Waits until the link to the master is up. */
     public void awaitUp() {
         awaitInfo("replication", "master_link_status", "up");
     }
 
-    /** Waits until this replica has all that its master has. */
+    /** Waits until this replica has reached its master's offset. */
     public void awaitSynced(Node master) {
         awaitUp();
-        Eventually.holds(this + " is where " + master + " is", () -> {
+        Eventually.holds(this + " has the offset of " + master, () -> {
             checkAlive();
             assertEquals(master.info("replication", "master_repl_offset"), info("replication", "master_repl_offset"));
         });
@@ -157,22 +169,22 @@ public final class Node implements AutoCloseable {
         return kind;
     }
 
-    /** A file in the node's home. */
+    /** Returns the path of a file in the node's directory. */
     public Path file(String name) {
         return home.resolve(name);
     }
 
-    /** What the node has logged since its first start. */
+    /** Returns the log of all runs. */
     public String log() throws IOException {
         return Files.readString(file("log"), StandardCharsets.UTF_8);
     }
 
-    /** What the node has written to standard error since its first start. */
+    /** Returns the standard error of all runs. */
     public String standardError() throws IOException {
         return Files.readString(file("stderr"), StandardCharsets.UTF_8);
     }
 
-    /** Waits until the log holds a text. */
+    /** Waits until the log contains the text. */
     public void awaitLog(String text) {
         Eventually.match(this + " logs '" + text + "'", this::log, log -> log.contains(text));
     }
@@ -189,16 +201,16 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** Waits for the end of the process; its exit status. */
+    /** Waits until the node exits, and returns its status. */
     public int awaitExit() throws IOException {
         return process().awaitExit();
     }
 
-    private RunningProgram process() {
+    private Runner.Run process() {
         return Objects.requireNonNull(process, "never started");
     }
 
-    /** Ends the process at once, if it runs. */
+    /** Kills the node if it is running. */
     @Override
     public void close() {
         if (process != null) {

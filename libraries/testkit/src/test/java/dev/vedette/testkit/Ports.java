@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Ports for servers that have to be told one. Where a server can choose by itself, port 0 is better.
+ * Ports for servers whose port must be known in advance. Prefer port 0 where a server can choose.
  *
- * <p>A port that was merely free a moment ago may be gone when its server starts, or while it is down: any connection of
- * this machine may leave from it. So a socket stays bound to each port, without listening, until this JVM ends. Linux lets
- * a server with {@code SO_REUSEADDR}, as all of them are, listen there, and gives the port to nobody who asks for any.
+ * <p>A port that is merely free can become the source port of any connection before its server starts, or while it is down.
+ * So a socket stays bound to each port, without listening, until this JVM exits. Linux still lets a server with {@code
+ * SO_REUSEADDR} listen there, and does not assign the port as an ephemeral one.
  */
 public final class Ports {
 
@@ -49,7 +49,7 @@ public final class Ports {
         }
     }
 
-    /** A port of its own for each caller. */
+    /** Returns a port that no other caller gets. */
     public static synchronized int reserve() {
         try {
             Socket socket = new Socket();

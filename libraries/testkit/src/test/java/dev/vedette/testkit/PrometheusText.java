@@ -9,16 +9,16 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The samples of an answer to Prometheus. */
+/** The samples of a response in the Prometheus text format. */
 public record PrometheusText(List<Sample> samples) {
 
     private static final Pattern SAMPLE = Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})? (\\S+)");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\",?");
 
-    /** One line; label values as they are written, with their escapes. */
+    /** One sample. Label values keep their escapes. */
     public record Sample(String metric, Map<String, String> labels, double value) {}
 
-    /** Takes the text apart; fails at a line that is neither a sample nor a comment. */
+    /** Parses the text. Fails at a line that is neither a sample nor a comment. */
     public static PrometheusText parse(String text) {
         List<Sample> samples = new ArrayList<>();
         for (String line : text.split("\n")) {
@@ -43,14 +43,14 @@ public record PrometheusText(List<Sample> samples) {
         return new PrometheusText(samples);
     }
 
-    /** Names of all metrics. */
+    /** Returns the names of all metrics. */
     public Set<String> metrics() {
         Set<String> names = new TreeSet<>();
         samples.forEach(sample -> names.add(sample.metric));
         return names;
     }
 
-    /** The value of the only sample that has these labels, and maybe others. */
+    /** Returns the value of the only sample that has at least these labels. */
     public double value(String metric, String... namesAndValues) {
         List<Sample> found = samples.stream()
                 .filter(sample -> sample.metric.equals(metric) && hasLabels(sample, namesAndValues))

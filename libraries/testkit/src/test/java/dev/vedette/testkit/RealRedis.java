@@ -28,7 +28,7 @@ public final class RealRedis implements AutoCloseable {
         this.client = new TestClient(port);
     }
 
-    /** Starts a server on the folder's {@code dump.rdb}, if there is one, and waits until it has loaded it. */
+    /** Starts a server on the directory's {@code dump.rdb}, if there is one, and waits until it is loaded. */
     public static RealRedis start(Path folder, String... options) throws IOException {
         return startProgram("redis-server", folder, options);
     }
@@ -54,12 +54,12 @@ public final class RealRedis implements AutoCloseable {
         return new RealRedis(process, folder, port);
     }
 
-    /** Another connection to it, to speak by hand. */
+    /** Opens another connection. */
     public Socket connect() throws IOException {
         return new Socket(InetAddress.getLoopbackAddress(), port);
     }
 
-    /** Returns when it has answered all that was sent to it on any connection before, but for clients that wait. */
+    /** Waits until the server has replied to all earlier commands on any connection, except those of blocked clients. */
     public void settle() throws IOException, RespFormatException {
         try {
             settle(client);
@@ -77,14 +77,14 @@ public final class RealRedis implements AutoCloseable {
         client.call("settled?");
     }
 
-    /** Sends a command; its reply, an error reply being a failure. */
+    /** Sends a command, asserts that the reply is not an error, and returns it. */
     public Reply command(String... arguments) throws IOException, RespFormatException {
         return command(Arrays.stream(arguments)
                 .map(argument -> argument.getBytes(StandardCharsets.UTF_8))
                 .toArray(byte[][]::new));
     }
 
-    /** Sends a command; its reply, an error reply being a failure. */
+    /** Sends a command, asserts that the reply is not an error, and returns it. */
     public Reply command(byte[]... arguments) throws IOException, RespFormatException {
         Reply reply = client.call(arguments);
         if (reply.isError()) {
@@ -97,7 +97,7 @@ public final class RealRedis implements AutoCloseable {
         return String.valueOf(command(arguments).text());
     }
 
-    /** What SAVE writes. */
+    /** Runs SAVE and returns the RDB file's contents. */
     public byte[] save() throws IOException, RespFormatException {
         command("SAVE");
         return Files.readAllBytes(folder.resolve("dump.rdb"));

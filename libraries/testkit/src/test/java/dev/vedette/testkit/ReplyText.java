@@ -11,7 +11,7 @@ public final class ReplyText {
 
     private ReplyText() {}
 
-    /** The lines of a reply; with {@code sorted} its elements (pairs of a map) in the order of their text. */
+    /** Returns the lines of a reply. With {@code sorted}, its elements or map entries are ordered by their text. */
     public static List<String> lines(Reply reply, boolean sorted) {
         return switch (reply) {
             case Reply.Simple(String value) -> List.of(value);

@@ -19,13 +19,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a real redis-server says, decoded and encoded again; what it says to broken commands, and what we would. */
+/** Round-trips a real redis-server's replies through the codec, and compares its protocol errors with the decoder's. */
 class RespRedisIT {
 
     @TempDir
     Path folder;
 
-    /** A connection that keeps the bytes of the last reply beside the reply. */
+    /** A connection that also keeps the raw bytes of the last reply. */
     private static final class Conversation implements AutoCloseable {
         private final Socket socket;
         private final RespDecoder decoder = new RespDecoder();

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A started {@link Program}. Closing it kills the process and its descendants. */
-public final class RunningProgram implements AutoCloseable {
+public final class RunningProgram implements Runner.Run {
 
     private final Process process;
     private final Path out;
@@ -69,11 +69,12 @@ public final class RunningProgram implements AutoCloseable {
     }
 
     /** Returns the exception that ends a wait because the process has exited. */
-    Eventually.Hopeless exited() throws IOException {
+    private Eventually.Hopeless exited() throws IOException {
         return new Eventually.Hopeless("the process has exited:\n" + out() + err());
     }
 
     /** Waits until the process exits, and returns its status. */
+    @Override
     public int awaitExit() throws IOException {
         if (!exitsInTime()) {
             throw new AssertionError("The process is still running:\n" + out() + err());
@@ -109,11 +110,13 @@ public final class RunningProgram implements AutoCloseable {
         return process.pid();
     }
 
+    @Override
     public boolean isAlive() {
         return process.isAlive();
     }
 
     /** Sends a signal, such as TERM, STOP or CONT. */
+    @Override
     public void signal(String name) throws IOException {
         Program.shell("kill -" + name + " " + pid()).output();
     }

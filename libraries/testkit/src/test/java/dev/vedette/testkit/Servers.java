@@ -6,22 +6,30 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The servers of one test, which save nothing by themselves and are ready for each other; they end with it. */
+/** The servers of one test. They have no save points and no sync delay, and allow DEBUG. */
 public final class Servers implements AutoCloseable {
 
     private static final List<String> CONFIG =
             List.of("save \"\"", "enable-debug-command local", "repl-diskless-sync-delay 0");
 
-    private final Path folder;
+    private final Path directory;
+    private final @Nullable Runner runner;
     private final List<Node> nodes = new ArrayList<>();
 
-    /** None so far; each will have a home in that folder. */
-    public Servers(Path folder) {
-        this.folder = folder;
+    /** Each server will be a process, with a subdirectory of {@code directory}. */
+    public Servers(Path directory) {
+        this(directory, null);
     }
 
-    /** One more that runs and answers; these lines come on top of what all have. */
+    /** Vedette's servers will be started by {@code runner}. */
+    public Servers(Path directory, @Nullable Runner runner) {
+        this.directory = directory;
+        this.runner = runner;
+    }
+
+    /** Starts a server with these additional directives, and waits until it serves. */
     public Node start(Maker maker, String... config) throws IOException {
         return start(maker, maker.program(Node.Kind.SERVER), config);
     }
@@ -34,12 +42,13 @@ public final class Servers implements AutoCloseable {
     private Node start(Maker maker, String program, String[] config) throws IOException {
         List<String> lines = new ArrayList<>(CONFIG);
         lines.addAll(List.of(config));
-        Node node = Node.server(maker, program, folder.resolve("node" + nodes.size()), lines.toArray(String[]::new));
+        Node node = Node.server(
+                runner, maker, program, directory.resolve("node" + nodes.size()), lines.toArray(String[]::new));
         nodes.add(node);
         return node;
     }
 
-    /** Ends all; none may have written to standard error. */
+    /** Kills all servers, and asserts that none has written to standard error. */
     @Override
     public void close() throws IOException {
         nodes.forEach(Node::close);

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Asks a real redis-server how it reads the same text. */
+/** Compares the parsers with a real redis-server on the same input. */
 class SyntaxRedisIT {
 
     private static final int ROUNDS = 3000;
@@ -82,7 +82,7 @@ class SyntaxRedisIT {
                                 .toList();
                 assertEquals(found, Words.split(line), () -> Quoting.quote(line) + ", seed " + seed);
                 if (reply.isError()) {
-                    // Which ends the connection.
+                    // This error closes the connection.
                     socket.close();
                     socket = redis.connect();
                 }

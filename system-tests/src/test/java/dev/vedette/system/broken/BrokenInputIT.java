@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BrokenInputIT {
 
     private static final int IDLE_CONNECTIONS = 9_900;
-    /** What the test itself and the server need of open files beside the connections. */
+    /** File descriptors that the test and the server need besides the connections. */
     private static final int OTHER_FILES = 600;
 
     @TempDir
@@ -42,7 +43,12 @@ class BrokenInputIT {
     private Node start(Maker maker, String... config) throws IOException {
         List<String> lines = new ArrayList<>(List.of("save \"\""));
         lines.addAll(List.of(config));
-        return Node.server(maker, folder, lines.toArray(String[]::new));
+        return InProcess.server(maker, folder, lines.toArray(String[]::new));
+    }
+
+    /** Starts a process, for tests of the server's CPU time, heap or native transport settings. */
+    private Node startProcess(Maker maker, String directive) throws IOException {
+        return Node.server(maker, folder, "save \"\"", directive);
     }
 
     private static byte[] bytes(String text) {
@@ -56,13 +62,13 @@ class BrokenInputIT {
         assertEquals("", node.standardError());
     }
 
-    /** What is answered before the server closes the connection. */
+    /** Returns all output until the server closes the connection. */
     private static String answerBeforeTheEnd(Node node, String input) throws IOException {
         try (TestClient connection = node.connect()) {
             try {
                 connection.write(bytes(input));
             } catch (SocketException closedWhileWriting) {
-                // It had read enough.
+                // The server has already rejected the input.
             }
             return connection.readToEnd();
         } catch (SocketTimeoutException open) {
@@ -70,7 +76,7 @@ class BrokenInputIT {
         }
     }
 
-    /** What is answered before the answer to a PING after it. */
+    /** Returns the replies to the input, and asserts that a following PING succeeds. */
     private static String answer(Node node, String input) throws IOException {
         try (TestClient connection = node.connect()) {
             connection.write(bytes(input + "*1\r\n$4\r\nPING\r\n*1\r\n$4\r\nQUIT\r\n"));
@@ -191,7 +197,7 @@ class BrokenInputIT {
                 byte[] noise = new byte[1 + random.nextInt(2000)];
                 random.nextBytes(noise);
                 if (i % 2 == 0) {
-                    // Like a request at first sight.
+                    // Start with a RESP type byte.
                     noise[0] = (byte) "*$+-:%~\r".charAt(random.nextInt(8));
                 }
                 try (TestClient connection = node.connect()) {
@@ -204,7 +210,7 @@ class BrokenInputIT {
         }
     }
 
-    // ------------------------------------------------------------------ clients that do not go on
+    // ------------------------------------------------------------------ stalled clients
 
     @ParameterizedTest
     @EnumSource
@@ -238,11 +244,11 @@ class BrokenInputIT {
                 "connected_clients", Integer.toString(count), () -> connection.info("clients", "connected_clients"));
     }
 
-    /** The half command and the reset behind it are there when the server looks: it must see both. */
+    /** The partial command and the TCP reset arrive within one poll, and the server must notice both. */
     @ParameterizedTest
     @EnumSource
     void clientsThatResetTheirConnectionsAreForgotten(Maker maker) throws Exception {
-        try (Node node = start(maker, "enable-debug-command yes");
+        try (Node node = startProcess(maker, "enable-debug-command yes");
                 TestClient asking = node.connect();
                 TestClient busy = node.connect()) {
             List<TestClient> clients = new ArrayList<>();
@@ -282,11 +288,11 @@ class BrokenInputIT {
         }
     }
 
-    /** The limit is looked at while an answer grows, not when it is whole: these would be of many gigabytes. */
+    /** The limit is checked while a reply grows. Complete, these replies would have many gigabytes. */
     @ParameterizedTest
     @EnumSource
     void whoAsksForTooMuchIsLetGo(Maker maker) throws Exception {
-        try (Node node = start(maker, "client-output-buffer-limit normal 1000000 0 0");
+        try (Node node = startProcess(maker, "client-output-buffer-limit normal 1000000 0 0");
                 TestClient other = node.connect()) {
             other.text("HSET", "hash", "field", "v".repeat(1000));
             other.text("SADD", "set", "member");
@@ -358,7 +364,7 @@ class BrokenInputIT {
     void oneTooManyIsTold(Maker maker) throws Exception {
         try (Node node = start(maker, "maxclients 5");
                 TestClient first = node.connect()) {
-            // Those are forgotten who asked whether it serves.
+            // Wait until the connections of the readiness checks are closed.
             awaitClients(first, 1);
             tellsOneTooMany(node);
         }
@@ -381,7 +387,7 @@ class BrokenInputIT {
     void aCrowdThatIsSilentIsNoBurden(Maker maker) throws Exception {
         int count = Math.min(IDLE_CONNECTIONS, openFilesMax() - OTHER_FILES);
         assertTrue(count > 300, "too few open files are allowed: " + openFilesMax());
-        try (Node node = start(maker, "maxclients " + (count + 100));
+        try (Node node = startProcess(maker, "maxclients " + (count + 100));
                 TestClient other = node.connect();
                 Crowd crowd = Crowd.of(node, count)) {
             awaitClients(other, count + 1);
@@ -398,7 +404,7 @@ class BrokenInputIT {
         }
     }
 
-    /** What the server has worked: a clock would also count what the machine does beside it. */
+    /** Returns the server's CPU time. Wall-clock time would include the machine's other load. */
     private static double processorSeconds(TestClient connection) throws IOException {
         Map<String, String> info = connection.info("cpu");
         return Stream.of("used_cpu_user", "used_cpu_sys")
@@ -412,7 +418,7 @@ class BrokenInputIT {
         return answer.equals("unlimited") ? Integer.MAX_VALUE : Integer.parseInt(answer);
     }
 
-    /** Connections on which nothing is said. */
+    /** Idle connections. */
     private record Crowd(List<TestClient> connections) implements AutoCloseable {
 
         static Crowd of(Node node, int count) throws IOException {

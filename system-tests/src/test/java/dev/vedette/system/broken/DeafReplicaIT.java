@@ -3,6 +3,7 @@ package dev.vedette.system.broken;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A replica that asks for a snapshot and does not read it. */
+/** A replica that requests a snapshot and does not read it. */
 @Execution(ExecutionMode.CONCURRENT)
 class DeafReplicaIT {
 
@@ -22,7 +23,7 @@ class DeafReplicaIT {
 
     @Test
     void isGivenUpAndTheOthersGetTheirs() throws Exception {
-        try (Node master = Node.server(
+        try (Node master = InProcess.server(
                         Maker.VEDETTE,
                         folder.resolve("master"),
                         "save \"\"",
@@ -30,7 +31,7 @@ class DeafReplicaIT {
                         "rdbcompression no",
                         "repl-timeout 5",
                         "repl-diskless-sync-max-replicas 2");
-                Node replica = Node.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
+                Node replica = InProcess.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
                 TestClient deaf = master.connect()) {
             try (TestClient client = master.connect()) {
                 client.text("DEBUG", "POPULATE", "3000", "key", "20000");
@@ -49,12 +50,12 @@ class DeafReplicaIT {
         }
     }
 
-    /** What a client learns after it has ended the link is that it has ended. */
+    /** Once CLIENT KILL has returned, the replica reports its link as down. */
     @Test
     void aReplicaWhoseLinkWasEndedSaysSoAtOnce() throws Exception {
-        try (Node master = Node.server(
+        try (Node master = InProcess.server(
                         Maker.VEDETTE, folder.resolve("master"), "save \"\"", "repl-diskless-sync-delay 0");
-                Node replica = Node.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
+                Node replica = InProcess.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
                 TestClient toMaster = master.connect();
                 TestClient toReplica = replica.connect()) {
             toReplica.text("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
@@ -67,7 +68,7 @@ class DeafReplicaIT {
                 toMaster.text("EXEC");
                 boolean down =
                         toReplica.info("replication", "master_link_status").equals("down");
-                // On a busy machine this question may come when there is another link already.
+                // On a busy machine, the replica may already have reconnected.
                 assertTrue(down || !links.equals(toMaster.info("stats", "sync_partial_ok")));
             }
         }

@@ -3,6 +3,7 @@ package dev.vedette.system.broken;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Masters that send something else than they should. */
+/** Masters that violate the replication protocol. */
 @Execution(ExecutionMode.CONCURRENT)
 class HostileMasterIT {
 
@@ -31,11 +32,11 @@ class HostileMasterIT {
     Path folder;
 
     /**
-     * Something wrong.
+     * A protocol violation.
      *
-     * @param word what it is the answer to
-     * @param answer a character for each byte
-     * @param said what the replica logs then
+     * @param word the command that gets the invalid reply
+     * @param answer the reply, one byte per char
+     * @param said the text that the replica must log
      */
     private record Misdeed(String word, String answer, boolean hangsUp, String said) {
         static Misdeed of(String word, String answer, String said) {
@@ -58,14 +59,14 @@ class HostileMasterIT {
     }
 
     private static Node replica(Maker maker, Path home) throws IOException {
-        Node replica = Node.server(maker, home, "save \"\"");
+        Node replica = InProcess.server(maker, home, "save \"\"");
         try (TestClient client = replica.connect()) {
             client.text("SET", "own", "1");
         }
         return replica;
     }
 
-    /** The answer of a replica that may be trying to load what it got, again and again. */
+    /** Sends a command, and retries while the replica replies with LOADING. */
     private static String text(TestClient client, String... words) {
         return Eventually.match(
                 "the answer to " + String.join(" ", words) + " is another one than LOADING",
@@ -73,7 +74,7 @@ class HostileMasterIT {
                 answer -> !answer.startsWith("LOADING"));
     }
 
-    /** The replica tries again and again; neither it nor its data are harmed. */
+    /** Asserts that the replica keeps retrying, and keeps serving its data. */
     private static void suffer(Node replica, Misdeed misdeed) throws Exception {
         int logged = replica.log().length();
         try (FalseMaster master = new FalseMaster(misdeed.word, misdeed.answer, misdeed.hangsUp);
@@ -131,7 +132,7 @@ class HostileMasterIT {
         }
     }
 
-    /** Redis ends at the sight of most of these; this server goes on with what it has. */
+    /** Redis exits on most of these. Vedette continues with its old data. */
     @Test
     void brokenSnapshotsCostNothing() throws Exception {
         byte[] dump = dump();

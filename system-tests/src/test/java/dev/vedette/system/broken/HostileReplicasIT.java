@@ -3,6 +3,7 @@ package dev.vedette.system.broken;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Many replicas at once, and such as say what no replica says. */
+/** Many concurrent replicas, and replicas that violate the protocol. */
 @Execution(ExecutionMode.CONCURRENT)
 class HostileReplicasIT {
 
@@ -34,7 +35,7 @@ class HostileReplicasIT {
     private final Servers servers;
 
     HostileReplicasIT(@TempDir Path folder) {
-        servers = new Servers(folder);
+        servers = InProcess.servers(folder);
     }
 
     private Node filled(Maker maker, String... config) throws IOException {
@@ -110,7 +111,7 @@ class HostileReplicasIT {
         assertEquals(Integer.toString(STORMS * CROWD + 1), master.info("stats", "sync_full"));
     }
 
-    /** What a replica says it has is believed as far as it is a number and more than before. */
+    /** An acknowledged offset is accepted only if it is a number and higher than the previous one. */
     @ParameterizedTest
     @EnumSource
     void nonsenseInAcknowledgementsIsPassedOver(Maker maker) throws Exception {
@@ -128,7 +129,7 @@ class HostileReplicasIT {
             replica.say("REPLCONF", "ACK", Long.toString(Long.MAX_VALUE));
             client.text("SET", "key", "value");
             assertEquals("1", client.text("WAIT", "1", "60000"));
-            // Nobody is where the master is: there is none to hand over to.
+            // No replica has exactly the master's offset, so FAILOVER finds no target.
             client.text("FAILOVER", "TIMEOUT", "300");
             master.awaitLog("Replica never caught up before timeout");
             assertEquals("master", client.info("replication", "role"));
@@ -136,7 +137,7 @@ class HostileReplicasIT {
         }
     }
 
-    /** A replica is no client: whoever answers it would break the stream. */
+    /** A reply to a replica would corrupt the replication stream. */
     @ParameterizedTest
     @EnumSource
     void aReplicaThatWantsAnAnswerIsLetGo(Maker maker) throws Exception {
@@ -147,7 +148,7 @@ class HostileReplicasIT {
         Random random = new Random(3);
         byte[] noise = new byte[5000];
         for (int i = 0; i < noise.length; i++) {
-            noise[i] = (byte) (1 + random.nextInt(255)); // Redis looks no further than a zero
+            noise[i] = (byte) (1 + random.nextInt(255)); // Redis stops parsing at a zero byte
         }
         noise[0] = '*';
         List<byte[]> said = List.of(
@@ -166,7 +167,7 @@ class HostileReplicasIT {
                 replica.raw("\r\n".getBytes(StandardCharsets.US_ASCII));
                 master.awaitInfo("replication", "connected_slaves", "1");
             } catch (SocketException closed) {
-                // It was let go before it had said all.
+                // The master disconnected it during the write.
                 master.awaitInfo("replication", "connected_slaves", "1");
             }
         }
@@ -177,7 +178,7 @@ class HostileReplicasIT {
         }
     }
 
-    /** What a replica says is a command like any other's; that it gets no answer is said in the log. */
+    /** A replica's commands run like any client's, and the master logs the reply that it cannot send. */
     @ParameterizedTest
     @EnumSource
     void whatAReplicaWasNotAnsweredIsLogged(Maker maker) throws Exception {
@@ -196,7 +197,7 @@ class HostileReplicasIT {
             try (FalseReplica replica = new FalseReplica(master, 1234)) {
                 replica.transfer();
                 replica.say("REPLCONF", "ACK", "0");
-                replica.say("PSYNC", "?", "-1"); // asks again, which it need not: nothing is said
+                replica.say("PSYNC", "?", "-1"); // a repeated PSYNC is ignored
                 master.awaitInfo("replication", "connected_slaves", "1");
                 replica.say(each.getKey().split(" "));
                 master.awaitLog(each.getValue());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A master's data set that cannot be loaded costs a replica neither its data nor its dump file. */
+/** A replica that cannot load its master's snapshot keeps its data and its dump file. */
 @Execution(ExecutionMode.CONCURRENT)
 class UnloadableSyncIT {
 
@@ -32,12 +33,12 @@ class UnloadableSyncIT {
     @TempDir
     Path folder;
 
-    /** A dump without checksum, a character for each byte. */
+    /** Returns an RDB file without a checksum, one byte per char. */
     private static String dump(String version, String content) {
         return "REDIS" + version + content + "\u00ff" + "\u0000".repeat(8);
     }
 
-    /** What the log says of a dump, and the dump. */
+    /** Returns invalid RDB files, keyed by the text that the server logs for them. */
     private static Map<String, String> unloadable() {
         String library = "#!lua name=m\nnonsense(";
         Map<String, String> dumps = new LinkedHashMap<>();
@@ -59,8 +60,8 @@ class UnloadableSyncIT {
 
     @Test
     void theReplicaKeepsWhatItHasAndAsksLessAndLessOften() throws Exception {
-        try (Node replica = Node.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
-                Node lower = Node.server(Maker.VEDETTE, folder.resolve("lower"), "save \"\"");
+        try (Node replica = InProcess.server(Maker.VEDETTE, folder.resolve("replica"), "save \"\"");
+                Node lower = InProcess.server(Maker.VEDETTE, folder.resolve("lower"), "save \"\"");
                 TestClient client = replica.connect()) {
             client.text("SET", "own", "1");
             client.text("SAVE");
@@ -101,9 +102,9 @@ class UnloadableSyncIT {
     void whenTheReasonIsGoneReplicaofAsksAtOnce() throws Exception {
         for (Maker maker : Maker.values()) {
             Path home = folder.resolve(maker.name());
-            try (Node master =
-                            Node.server(maker, home.resolve("master"), "databases 32", "repl-diskless-sync-delay 0");
-                    Node replica = Node.server(Maker.VEDETTE, home.resolve("replica"));
+            try (Node master = InProcess.server(
+                            maker, home.resolve("master"), "databases 32", "repl-diskless-sync-delay 0");
+                    Node replica = InProcess.server(Maker.VEDETTE, home.resolve("replica"));
                     TestClient above = master.connect();
                     TestClient client = replica.connect()) {
                 above.text("SET", "near", "1");
@@ -129,7 +130,8 @@ class UnloadableSyncIT {
 
     @Test
     void aReloadThatFailsLeavesTheData() throws Exception {
-        try (Node node = Node.server(Maker.VEDETTE, folder.resolve("home"), "save \"\"", "enable-debug-command yes");
+        try (Node node = InProcess.server(
+                        Maker.VEDETTE, folder.resolve("home"), "save \"\"", "enable-debug-command yes");
                 TestClient client = node.connect()) {
             client.text("SET", "own", "1");
             for (Map.Entry<String, String> each : unloadable().entrySet()) {
@@ -145,7 +147,7 @@ class UnloadableSyncIT {
         }
     }
 
-    /** Redis ends, too, but with status 0. */
+    /** Redis exits too, but with status 0. */
     @Test
     void aStartWithALibraryThatDoesNotCompileFails() throws Exception {
         try (Node node = new Node(Maker.VEDETTE, Node.Kind.SERVER, folder.resolve("home"), Ports.reserve())) {

@@ -3,6 +3,7 @@ package dev.vedette.system.interop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a replica does that Redis's does not: it saves what a full sync would lose, and has fewer of them. */
+/** Differences from Redis's replicas: writes that a full sync would discard are saved, and full syncs are rarer. */
 @Execution(ExecutionMode.CONCURRENT)
 class HistoriesPartIT {
 
@@ -27,10 +28,10 @@ class HistoriesPartIT {
     private final Servers servers;
 
     HistoriesPartIT(@TempDir Path folder) {
-        servers = new Servers(folder);
+        servers = InProcess.servers(folder);
     }
 
-    /** The writes of an old master after the promotion of another, to a new master of either make. */
+    /** The old master accepts writes after the promotion of another server, which is Vedette or Redis. */
     @ParameterizedTest
     @EnumSource(Maker.class)
     void anOldMasterSavesWhatNobodyElseHas(Maker newMaker) throws Exception {
@@ -123,7 +124,7 @@ class HistoriesPartIT {
         }
     }
 
-    /** Three megabytes come while a replica is away; the backlog is of one. */
+    /** The master receives 3 MB while a replica is disconnected, with the default backlog of 1 MB. */
     @ParameterizedTest
     @EnumSource(Maker.class)
     void aReplicaThatWasAwayGoesOnWhereItWas(Maker maker) throws Exception {
@@ -136,7 +137,7 @@ class HistoriesPartIT {
         assertEquals(fulls, Integer.parseInt(master.info("stats", "sync_full")));
         assertEquals("1", master.info("stats", "sync_partial_ok"));
         try (TestClient client = master.connect()) {
-            // Whoever chooses a size gets it.
+            // A backlog with a configured size does not grow.
             client.text("CONFIG", "SET", "repl-backlog-size", "512kb");
         }
         cutAndWrite(master, replica);
@@ -146,7 +147,7 @@ class HistoriesPartIT {
     private static void cutAndWrite(Node master, Node replica) throws IOException {
         try (TestClient away = replica.connect();
                 TestClient client = master.connect()) {
-            // To a port where nobody listens: it keeps its place in the stream.
+            // Nothing listens on this port. The replica keeps its offset.
             away.text("REPLICAOF", "127.0.0.1", "1");
             master.awaitInfo("replication", "connected_slaves", "0");
             String value = "x".repeat(30_000);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -27,14 +28,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 class InteropIT {
 
-    /** Holds what is written while a link is down, however long a busy machine takes to mend it. */
+    /** Holds the writes during a broken link, even if a busy machine reconnects slowly. */
     private static final String LONG_BACKLOG = "repl-backlog-size 64mb";
 
     @AutoClose
     private final Servers servers;
 
     InteropIT(@TempDir Path folder) {
-        servers = new Servers(folder);
+        servers = InProcess.servers(folder);
     }
 
     static Stream<Arguments> pairs() {
@@ -65,7 +66,7 @@ class InteropIT {
         }
     }
 
-    /** What is there is served while a snapshot comes; only where nothing is there it may be loaded at once. */
+    /** A replica with data serves it during the transfer. Only an empty one loads directly from the socket. */
     @Test
     void onEmptyDbLoadsFromTheSocketOnlyWhatReplacesNothing() throws Exception {
         Node master = servers.start(Maker.VEDETTE);
@@ -149,7 +150,7 @@ class InteropIT {
         replica.follow(master);
         replica.awaitUp();
         try (TestClient client = replica.connect()) {
-            // To a port where nobody listens: it keeps its place in the stream, and falls behind.
+            // Nothing listens on this port. The replica keeps its offset and falls behind.
             client.text("REPLICAOF", "127.0.0.1", "1");
         }
         master.awaitInfo("replication", "connected_slaves", "0");
@@ -200,11 +201,11 @@ class InteropIT {
         node.awaitServing();
     }
 
-    /** Who was restarted goes on where it was, and so do those below; and those who follow another one of the family. */
+    /** Restarts and a promotion need only partial resyncs, also for the replicas further down the chain. */
     @ParameterizedTest(name = "{0} <- {1} <- {2}, restarts and a promotion")
     @MethodSource("chains")
     void aChainOutlivesRestartsAndAPromotion(Maker head, Maker middle, Maker end) throws Exception {
-        // A PING that is under way at the promotion would be part of a history that only the old master has.
+        // A PING in flight during the promotion would exist only in the old master's history.
         String noPing = "repl-ping-replica-period 3600";
         Node first = servers.start(head, LONG_BACKLOG, noPing);
         Node second = servers.start(middle, LONG_BACKLOG, noPing);
@@ -251,7 +252,7 @@ class InteropIT {
         return logs.toString();
     }
 
-    /** Streams with their groups come to replicas as they are, in a snapshot and command by command. */
+    /** Streams and their consumer groups replicate exactly, both in a snapshot and as commands. */
     @ParameterizedTest(name = "{0} <- {1} <- {2}, streams")
     @MethodSource("chains")
     void streamsPassThroughWhole(Maker head, Maker middle, Maker end) throws Exception {

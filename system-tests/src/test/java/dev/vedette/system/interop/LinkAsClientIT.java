@@ -2,6 +2,7 @@ package dev.vedette.system.interop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -27,7 +28,7 @@ class LinkAsClientIT {
     private final Servers servers;
 
     LinkAsClientIT(@TempDir Path folder) {
-        servers = new Servers(folder);
+        servers = InProcess.servers(folder);
     }
 
     private static Map<String, String> client(TestClient client, String type) throws IOException {
@@ -45,7 +46,7 @@ class LinkAsClientIT {
         replica.awaitSynced(master);
         try (TestClient atMaster = master.connect();
                 TestClient atReplica = replica.connect()) {
-            // The replica's acknowledgements are the last that it says: from the first on it is not idle any more.
+            // The replica's last command is REPLCONF once it has sent its first ACK.
             Eventually.equal(
                     "what the replica said last",
                     "replconf",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -23,14 +24,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Replicas that want a part of the snapshot, or the snapshot only: redis-cli as a tool for backups and for watching. */
+/** Clients that request only a snapshot, or a filtered one, as {@code redis-cli --rdb} and {@code --replica} do. */
 @Execution(ExecutionMode.CONCURRENT)
 class PartialSnapshotIT {
 
     private static final String LIBRARY =
             "#!lua name=mine\nredis.register_function('answer', function() return 42 end)";
 
-    /** Marks the end of a snapshot that comes without a file. */
+    /** The length of the mark that ends a diskless snapshot. */
     private static final int MARK_BYTES = 40;
 
     private final Path folder;
@@ -40,7 +41,7 @@ class PartialSnapshotIT {
 
     PartialSnapshotIT(@TempDir Path folder) {
         this.folder = folder;
-        servers = new Servers(folder);
+        servers = InProcess.servers(folder);
     }
 
     private Node filled(Maker maker, String... config) throws IOException {
@@ -60,12 +61,12 @@ class PartialSnapshotIT {
         return Program.of(program, List.of(arguments)).output();
     }
 
-    /** Keys in the databases 0 and 3, and what the library's function says, of a server that has loaded that file. */
+    /** Loads the file into a server. Returns the key counts of databases 0 and 3, and the function's result. */
     private List<String> foundIn(Path dump, Maker reader) throws Exception {
         assertTrue(run("redis-check-rdb", dump.toString()).contains("RDB looks OK!"));
         Path home = Files.createTempDirectory(folder, "reader");
         Files.copy(dump, home.resolve("dump.rdb"));
-        try (Node node = Node.server(reader, home, "save \"\"");
+        try (Node node = InProcess.server(reader, home, "save \"\"");
                 TestClient client = node.connect()) {
             String keys = client.text("DBSIZE");
             client.text("SELECT", "3");
@@ -92,7 +93,7 @@ class PartialSnapshotIT {
         node.awaitInfo("replication", "connected_slaves", "0");
     }
 
-    /** A dump file is the node's own: what holds less than all never becomes one. */
+    /** A filtered snapshot must never become the server's dump file. */
     @ParameterizedTest
     @EnumSource
     void aPartGoesWithoutAFile(Maker maker) throws Exception {
@@ -117,7 +118,7 @@ class PartialSnapshotIT {
         return client;
     }
 
-    /** The dump in what a node sent until it hung up, in a file. */
+    /** Reads until the server disconnects, and writes the received RDB to a file. */
     private Path received(TestClient client, String name) throws IOException {
         String all = client.readToEnd();
         int begin = all.indexOf("REDIS0");
@@ -149,7 +150,7 @@ class PartialSnapshotIT {
         node.awaitInfo("replication", "connected_slaves", "0");
     }
 
-    /** Who only watches is sent no data, and then all that is written. */
+    /** {@code redis-cli --replica} gets an empty snapshot, and then every write. */
     @ParameterizedTest
     @EnumSource
     void redisCliWatchesTheStream(Maker maker) throws Exception {

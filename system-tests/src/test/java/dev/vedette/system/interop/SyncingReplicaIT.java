@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -22,9 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A replica while its master's data is under way: what clients are told and may do in each phase, and which data is there
- * when it ends in each way. Every phase is so slow that the test ends it; the replica is Redis's in one run, ours in the
- * other.
+ * A replica during a full sync: the replies to clients in each phase, and the data that remains after each kind of
+ * interruption. Delays keep a phase running until the test ends it. Each test runs with a Redis and a Vedette replica.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class SyncingReplicaIT {
@@ -34,7 +34,7 @@ class SyncingReplicaIT {
     private static final String LOADING = "LOADING Redis is loading the dataset in memory";
     private static final String READONLY = "READONLY You can't write against a read only replica.";
 
-    /** Commands and their answers. */
+    /** Commands and their replies. */
     private static final String[][] WHILE_RECEIVING = {
         {"PING", "PONG"},
         {"GET own", "1"},
@@ -103,7 +103,7 @@ class SyncingReplicaIT {
     private final Servers servers;
 
     SyncingReplicaIT(@TempDir Path folder) {
-        servers = new Servers(folder);
+        servers = InProcess.servers(folder);
     }
 
     private Node master() throws IOException {
@@ -129,7 +129,7 @@ class SyncingReplicaIT {
         }
     }
 
-    /** A replica that has something of its own and to which a master's data is coming. */
+    /** Returns a replica that has a key of its own and is receiving a snapshot. */
     private Node receiving(Maker maker, Node master) throws IOException {
         set(master, "rdb-key-save-delay", SLOW);
         Node replica = replica(maker);
@@ -138,7 +138,7 @@ class SyncingReplicaIT {
         return replica;
     }
 
-    /** One that has all of its master's data in a file and is loading it. */
+    /** Returns a replica that has received a snapshot to disk and is loading it. */
     private Node loading(Maker maker, String... config) throws IOException {
         Node master = master();
         Node replica = replica(maker, config);
@@ -151,7 +151,7 @@ class SyncingReplicaIT {
         return replica;
     }
 
-    /** One that is loading what its master has become since the link broke, and serves what it was. */
+    /** Returns a replica that serves its old data while it loads a new snapshot with swapdb. */
     private Node loadingAside(Maker maker, Node master, String... config) throws IOException {
         Node replica = replica(maker, config);
         set(replica, "repl-diskless-load", "swapdb");
@@ -198,7 +198,7 @@ class SyncingReplicaIT {
         check(replica, new String[][] {{"REPLICAOF NO ONE", "OK"}});
     }
 
-    /** Ends a server in good order and starts it as a master, without any delay. */
+    /** Shuts a server down and restarts it as a master, without the configured delays. */
     private static void startAgain(Node node) throws Exception {
         try (TestClient client = node.connect()) {
             client.send("SHUTDOWN");
@@ -250,7 +250,7 @@ class SyncingReplicaIT {
         check(replica, new String[][] {{"DBSIZE", "1"}, {"GET own", "1"}});
     }
 
-    /** From the first byte of the load on the old data is gone, here and on the disk. */
+    /** Once the load has started, the old data is gone from memory and from the disk. */
     @ParameterizedTest
     @EnumSource
     void whileLoadingItServesNothing(Maker maker) throws Exception {
@@ -263,7 +263,7 @@ class SyncingReplicaIT {
         check(replica, new String[][] {{"DBSIZE", Integer.toString(KEYS)}, {"EXISTS own", "0"}});
     }
 
-    /** What was being saved when the load began must not come after it. */
+    /** A background save that began before the load must not overwrite the new dump. */
     @ParameterizedTest
     @EnumSource
     void theLoadEndsABackgroundSave(Maker maker) throws Exception {
@@ -295,7 +295,7 @@ class SyncingReplicaIT {
         followNobody(replica);
     }
 
-    /** It ends as a server does whose data is not whole: nothing is saved. */
+    /** A shutdown during the load saves nothing. */
     @ParameterizedTest
     @EnumSource
     void whileLoadingAsideItMayEnd(Maker maker) throws Exception {
@@ -305,7 +305,7 @@ class SyncingReplicaIT {
         check(replica, new String[][] {{"DBSIZE", "0"}});
     }
 
-    /** What came without a file is in no dump: it counts as a change. */
+    /** A diskless load is not in any dump file, so it counts as an unsaved change. */
     @ParameterizedTest
     @EnumSource
     void whatWasSwappedInIsUnsaved(Maker maker) throws Exception {
@@ -318,7 +318,7 @@ class SyncingReplicaIT {
         assertFalse(replica.log().contains("MASTER <-> REPLICA sync: Flushing old data"));
     }
 
-    /** Redis refuses what its master sends meanwhile, and has other data from then on. */
+    /** Redis rejects its master's commands during the reload, and so diverges. */
     @Test
     void whatComesDuringDebugReloadIsAppliedAfterIt() throws Exception {
         Node master = master();
@@ -341,7 +341,7 @@ class SyncingReplicaIT {
         check(replica, new String[][] {{"GET later", "1"}, {"DBSIZE", Integer.toString(KEYS + 1)}});
     }
 
-    /** In the middle of a chain: the snapshot comes in once and goes out once. */
+    /** A server in the middle of a chain receives the snapshot once and sends it once. */
     @ParameterizedTest
     @EnumSource
     void whatComesAndGoesIsCounted(Maker maker) throws Exception {

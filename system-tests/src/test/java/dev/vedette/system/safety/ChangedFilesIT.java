@@ -12,6 +12,7 @@ import static dev.vedette.system.safety.Commands.stop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -35,7 +36,7 @@ class ChangedFilesIT {
 
     @Test
     void theFirstBaseHasNoExpiredKeysAndIsNoLinkToTheDump() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node server = servers.start(Maker.VEDETTE);
             run(server, "DEBUG SET-ACTIVE-EXPIRE 0", "SET visits 41 PX 1", "SET balance 100", "SAVE");
             stop(server, "KILL");
@@ -52,7 +53,7 @@ class ChangedFilesIT {
     /** An earlier release linked dump.rdb, expired keys included, into the AOF directory. */
     @Test
     void aLinkedBaseLoadsAndGetsItsOwnCopy() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node server = servers.start(Maker.VEDETTE);
             run(server, "DEBUG SET-ACTIVE-EXPIRE 0", "SET stale text PX 1", "SET balance 100", "SAVE");
             stop(server, "KILL");
@@ -76,7 +77,7 @@ class ChangedFilesIT {
     @ParameterizedTest
     @ValueSource(strings = {"no", "yes"})
     void aRestoredCopyIsNotExtendedFromReplicas(String recoverTail) throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.VEDETTE, "appendonly yes", "aof-recover-tail " + recoverTail);
             Node replica = servers.start(Maker.VEDETTE, "appendonly yes");
             attach(replica, master);
@@ -99,7 +100,7 @@ class ChangedFilesIT {
     @ParameterizedTest
     @CsvSource({"TERM, ''", "KILL, ''", "KILL, PING test"})
     void replicasFollowAnEditedAof(String signal, String replacement) throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.VEDETTE, "appendonly yes");
             Node replica = servers.start(Maker.VEDETTE, "appendonly yes");
             attach(replica, master);
@@ -122,7 +123,7 @@ class ChangedFilesIT {
     /** After a partial resync, the master's stream continues without a SELECT. */
     @Test
     void aReplicasFirstAofContinuesInTheDatabaseOfTheStream() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.VEDETTE);
             Node replica = servers.start(Maker.VEDETTE);
             attach(replica, master);
@@ -140,7 +141,7 @@ class ChangedFilesIT {
 
     @Test
     void aRewriteDuringARevertedPromotionKeepsTheDatabaseOfTheStream() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.VEDETTE);
             Node replica = servers.start(Maker.VEDETTE, "appendonly yes");
             attach(replica, master);
@@ -157,7 +158,7 @@ class ChangedFilesIT {
 
     @Test
     void aDemotedMasterDoesNotRecoverItsSuccessorsWrites() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node old = servers.start(Maker.VEDETTE, "appendonly yes", "aof-recover-tail yes");
             Node next = servers.start(Maker.VEDETTE);
             Node replica = servers.start(Maker.VEDETTE, "appendonly yes");
@@ -180,7 +181,7 @@ class ChangedFilesIT {
 
     @Test
     void aShutdownIsRefusedWhileTheAofIsOutdated() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node server = servers.start(Maker.VEDETTE, "appendonly yes");
             run(server, "CONFIG SET appendonly no", "SET a 1");
             try (TestClient client = server.connect()) {

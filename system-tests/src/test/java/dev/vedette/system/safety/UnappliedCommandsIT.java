@@ -9,6 +9,7 @@ import static dev.vedette.system.safety.Commands.stop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
@@ -85,7 +86,7 @@ class UnappliedCommandsIT {
 
     @Test
     void aPartlyAppliedTransactionCostsAFullSync() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.REDIS);
             Node replica = servers.start(Maker.VEDETTE);
             attach(replica, master);

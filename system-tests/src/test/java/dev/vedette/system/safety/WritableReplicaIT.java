@@ -8,6 +8,7 @@ import static dev.vedette.system.safety.Commands.startAsReplica;
 import static dev.vedette.system.safety.Commands.stop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
@@ -26,7 +27,7 @@ class WritableReplicaIT {
 
     @Test
     void localWritesSurviveAKillInTheirOrder() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.VEDETTE);
             Node replica = servers.start(Maker.VEDETTE, "appendonly yes", "replica-read-only no");
             attach(replica, master);
@@ -59,7 +60,7 @@ class WritableReplicaIT {
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
     void otherReplicasGetTheLocalWritesAfterAPromotion(String appendOnly) throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.VEDETTE);
             Node promoted = servers.start(Maker.VEDETTE, "appendonly " + appendOnly, "replica-read-only no");
             Node other = servers.start(Maker.VEDETTE);
@@ -79,7 +80,7 @@ class WritableReplicaIT {
 
     @Test
     void publishingOnAReplicaIsNoLocalWrite() throws Exception {
-        try (Servers servers = new Servers(directory)) {
+        try (Servers servers = InProcess.servers(directory)) {
             Node master = servers.start(Maker.VEDETTE);
             Node replica = servers.start(Maker.VEDETTE, "replica-read-only no");
             attach(replica, master);

@@ -3,6 +3,7 @@ package dev.vedette.system.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** MIGRATE, to a real redis-server and to somebody who does not answer. */
+/** MIGRATE, to a real redis-server and to an unresponsive peer. */
 class MigrateIT {
 
     @TempDir
@@ -29,7 +30,7 @@ class MigrateIT {
 
     @BeforeEach
     void start() throws Exception {
-        server = Node.server(Maker.VEDETTE, here, "save \"\"");
+        server = InProcess.server(Maker.VEDETTE, here, "save \"\"");
         client = server.connect();
     }
 

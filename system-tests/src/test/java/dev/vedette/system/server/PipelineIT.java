@@ -2,6 +2,7 @@ package dev.vedette.system.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Commands sent without waiting for replies: each sees what those before it did, and those behind an end never run. */
+/** Pipelined commands. Each sees the effects of the earlier ones, and none runs after QUIT or a protocol error. */
 @Execution(ExecutionMode.CONCURRENT)
 class PipelineIT {
 
@@ -25,11 +26,11 @@ class PipelineIT {
 
     private Node start(Maker maker, String... config) throws Exception {
         if (config.length > 0) {
-            return Node.server(maker, folder, config);
+            return InProcess.server(maker, folder, config);
         }
-        Node node = Node.server(maker, folder, "save \"\"", "enable-debug-command yes");
+        Node node = InProcess.server(maker, folder, "save \"\"", "enable-debug-command yes");
         try (TestClient client = node.connect()) {
-            // Enough keys that a server may want to look ahead.
+            // Enough keys for the server to prefetch.
             client.text("DEBUG", "POPULATE", "20000");
         } catch (IOException | AssertionError failure) {
             node.close();

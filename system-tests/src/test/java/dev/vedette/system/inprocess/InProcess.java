@@ -1,0 +1,32 @@
+package dev.vedette.system.inprocess;
+
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Runner;
+import dev.vedette.testkit.Servers;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * The test kit's fixtures, with Vedette's servers inside the test JVM. They have real sockets, files and logs, but share
+ * the loaded and compiled code, so a start takes little CPU time. Redis still runs as a process.
+ *
+ * <p>SHUTDOWN, TERM and KILL work. Use processes for SIGSTOP, cluster mode, fatal configuration errors, process IDs, memory
+ * and CPU metrics, and for durability under a real {@code kill -9}.
+ */
+public final class InProcess {
+
+    public static final Runner RUNNER = ServerRun::start;
+
+    private InProcess() {}
+
+    /** Like {@link Servers#Servers(Path)}. */
+    public static Servers servers(Path directory) {
+        return new Servers(directory, RUNNER);
+    }
+
+    /** Like {@link Node#server(Maker, Path, String...)}. */
+    public static Node server(Maker maker, Path home, String... config) throws IOException {
+        return Node.server(RUNNER, maker, home, config);
+    }
+}

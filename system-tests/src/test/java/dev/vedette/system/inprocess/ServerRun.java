@@ -1,0 +1,162 @@
+package dev.vedette.system.inprocess;
+
+import dev.vedette.launcher.config.CommandLine;
+import dev.vedette.launcher.log.LogWriter;
+import dev.vedette.launcher.log.NodeLog;
+import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.launcher.node.ServerNode;
+import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Runner;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One run of a server inside the test JVM, with its own event loop and thread group. */
+final class ServerRun implements Runner.Run {
+
+    private static final int KILLED = 128 + 9;
+
+    /** The threads that may write a server's files. Its group also has the threads that it has started for shared pools. */
+    private static final Pattern FILE_THREADS = Pattern.compile("vert.*|vedette-(dump|unlink)");
+
+    private final ThreadGroup threads;
+    private final AtomicBoolean exiting;
+    private final NodeLog log = new NodeLog("server");
+    private final Vertx vertx;
+    private final ServerNode node;
+    private final CompletableFuture<Integer> status = new CompletableFuture<>();
+
+    private ServerRun(Path home, List<String> arguments, AtomicBoolean exiting)
+            throws IOException, FatalConfigException {
+        this.threads = Thread.currentThread().getThreadGroup();
+        this.exiting = exiting;
+        CommandLine commandLine = CommandLine.of(arguments.toArray(String[]::new));
+        Path file = home.resolve(Objects.requireNonNull(commandLine.file()));
+        ServerConfig config = ServerConfig.parse(file, commandLine.directives(log), home, false);
+        if (config.getBool("cluster-enabled")) {
+            throw new IllegalArgumentException("A cluster node needs a process");
+        }
+        log.configure(config::getString);
+        log.writeTo(home.resolve("log"));
+        vertx = NodeVertx.start(1, log)
+                .exceptionHandler(failure -> log.log(Level.ERROR, "Unhandled exception", failure));
+        node = ServerNode.of(vertx, config, log, this::exit);
+    }
+
+    static ServerRun start(Path home, List<String> arguments) throws IOException {
+        append(home.resolve("log"), "");
+        append(home.resolve("stderr"), "");
+        AtomicBoolean exiting = new AtomicBoolean();
+        FutureTask<ServerRun> starting = new FutureTask<>(() -> new ServerRun(home, arguments, exiting).deploy());
+        // All threads of the server descend from this one, and so inherit its group.
+        new Thread(threadGroup(home.resolve("stderr"), exiting), starting, "start").start();
+        try {
+            return starting.get();
+        } catch (InterruptedException | ExecutionException e) {
+            throw new IOException("Cannot start the server in " + home, e);
+        }
+    }
+
+    /** As in a process, an uncaught exception goes to standard error, and none is reported after the exit. */
+    private static ThreadGroup threadGroup(Path standardError, AtomicBoolean exiting) {
+        return new ThreadGroup("server") {
+            @Override
+            public void uncaughtException(Thread thread, Throwable failure) {
+                if (!exiting.get()) {
+                    StringWriter trace = new StringWriter();
+                    failure.printStackTrace(new PrintWriter(trace));
+                    append(standardError, thread.getName() + ": " + trace);
+                }
+            }
+        };
+    }
+
+    private static void append(Path file, String text) {
+        try {
+            Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private ServerRun deploy() {
+        // Starts the event loop's thread from this one.
+        vertx.runOnContext(_ -> node.start().onFailure(cause -> {
+            if (!exiting.get()) {
+                log.log(Level.WARNING, "The server cannot start", cause);
+                exit(1);
+            }
+        }));
+        return this;
+    }
+
+    /** Runs on the event loop. */
+    private void exit(int exitStatus) {
+        if (!exiting.compareAndSet(false, true)) {
+            return;
+        }
+        log.setLevel("nothing");
+        node.halt();
+        // Vert.x warns about messages for a verticle that has stopped, so drop new ones and drain the rest.
+        vertx.eventBus().addOutboundInterceptor(_ -> {});
+        vertx.setTimer(1, _ -> vertx.close().onComplete(_ -> status.complete(exitStatus)));
+    }
+
+    @Override
+    public boolean isAlive() {
+        return !status.isDone();
+    }
+
+    @Override
+    public void signal(String name) {
+        switch (name) {
+            case "KILL" -> vertx.runOnContext(_ -> exit(KILLED));
+            case "TERM" -> node.shutdown(name).onSuccess(_ -> vertx.runOnContext(_ -> exit(0)));
+            default -> throw new IllegalArgumentException("SIG" + name + " needs a process");
+        }
+    }
+
+    @Override
+    public int awaitExit() {
+        Eventually.equal("the server's exit", true, status::isDone);
+        Eventually.equal("the list of the server's threads", List.of(), this::fileThreads);
+        LogWriter.flush();
+        return status.join();
+    }
+
+    private List<String> fileThreads() {
+        Thread[] alive = new Thread[2 * threads.activeCount() + 1];
+        return Stream.of(alive)
+                .limit(threads.enumerate(alive))
+                .map(Thread::getName)
+                .filter(FILE_THREADS.asMatchPredicate())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        try {
+            signal("KILL");
+        } catch (RejectedExecutionException exited) {
+            // The event loop has already terminated.
+        }
+        awaitExit();
+    }
+}
