@@ -45,7 +45,7 @@ class BrokenFilesIT {
     private static final List<String> CUT =
             List.of("# Short read or OOM loading DB. Unrecoverable error, aborting now.", "# Internal error in RDB");
 
-    /** What is wrong with a dump, and what is then said of it. */
+    /** A kind of RDB corruption, and the log lines that it causes. */
     private record Damage(String name, UnaryOperator<byte[]> done, List<String> said) {
         @Override
         public String toString() {
@@ -164,7 +164,7 @@ class BrokenFilesIT {
             client.text("SAVE");
             byte[] dump = Files.readAllBytes(gone.resolve("dump.rdb"));
             client.text("SET", "key", "newer");
-            // The name of the file is a folder's now: the dump can be written, but not be put in its place.
+            // With a directory at its path, the dump can be written but not renamed into place.
             Files.move(gone.resolve("dump.rdb"), folder.resolve("kept"));
             Files.createDirectories(gone.resolve("dump.rdb").resolve("inside"));
             assertEquals(new Reply.Error("ERR"), client.call("SAVE"));
@@ -183,7 +183,7 @@ class BrokenFilesIT {
             assertEquals(List.of("dump.rdb"), names(gone));
             assertArrayEquals(dump, Files.readAllBytes(folder.resolve("kept")));
 
-            // Once it can be written again, all is well.
+            // The server recovers once the file is writable again.
             Files.delete(gone.resolve("dump.rdb").resolve("inside"));
             Files.delete(gone.resolve("dump.rdb"));
             assertEquals("OK", client.text("SAVE"));
@@ -202,7 +202,7 @@ class BrokenFilesIT {
             client.text("SET", "key", "value");
             assertEquals(new Reply.Error("ERR"), client.call("SAVE"));
             node.awaitLog("Failed opening the temp RDB file temp-");
-            // Without save points nobody counts on the file, so writing goes on.
+            // Without save points, a failed save does not block writes.
             assertEquals("Background saving started", client.text("BGSAVE"));
             node.awaitInfo("persistence", "rdb_last_bgsave_status", "err");
             assertEquals("OK", client.text("SET", "key", "newer"));
@@ -241,7 +241,7 @@ class BrokenFilesIT {
         }
     }
 
-    /** The exit status, or -1 when it serves instead. */
+    /** Returns the exit status, or -1 if the server starts serving. */
     private static int exitOrServe(Node node) throws InterruptedException, IOException {
         try {
             node.awaitServing();

@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Says yes to each step of a replica's handshake up to a word, and then the same wrong thing to all who come. */
+/** A fake master. It accepts each replica's handshake up to a given command, to which it sends a fixed invalid reply. */
 final class FalseMaster implements AutoCloseable {
 
     private static final int SILENCE_MILLIS_MAX = 2_000;
@@ -21,9 +21,9 @@ final class FalseMaster implements AutoCloseable {
     private final boolean hangsUp;
 
     /**
-     * @param word what is answered so: PING or PSYNC
-     * @param answer a character for each byte
-     * @param hangsUp whether it closes the connection then; else it waits until the replica does
+     * @param word the command that gets the invalid reply: PING or PSYNC
+     * @param answer the reply, one byte per char
+     * @param hangsUp whether to close the connection afterwards, instead of waiting for the replica to close it
      */
     FalseMaster(String word, String answer, boolean hangsUp) throws IOException {
         this.word = word;
@@ -36,7 +36,7 @@ final class FalseMaster implements AutoCloseable {
         return listening.getLocalPort();
     }
 
-    /** How many times the wrong thing has been said. */
+    /** Returns how often the invalid reply has been sent. */
     int served() {
         return served.get();
     }
@@ -64,7 +64,7 @@ final class FalseMaster implements AutoCloseable {
                     break;
                 }
                 if (said.contains("INFO")) {
-                    return; // asked what it is, it has nothing to say
+                    return; // an INFO query gets no information
                 }
                 long commands = said.chars().filter(c -> c == '*').count();
                 out.write("+PONG\r\n".repeat((int) commands).getBytes(StandardCharsets.US_ASCII));
@@ -73,7 +73,7 @@ final class FalseMaster implements AutoCloseable {
             served.incrementAndGet();
             while (!hangsUp && in.read(chunk) >= 0) {}
         } catch (IOException gone) {
-            // The replica has hung up, as it should.
+            // The replica has disconnected, as expected.
         }
     }
 

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** The socket of a replica that takes a snapshot without a file and says whatever it is told to. */
+/** A fake replica that accepts a diskless snapshot and sends arbitrary commands. */
 final class FalseReplica implements AutoCloseable {
 
     private static final int ANSWER_MILLIS_MAX = 60_000;
@@ -21,7 +21,7 @@ final class FalseReplica implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
 
-    /** Asks for everything. */
+    /** Requests a full sync. */
     FalseReplica(Node master, int listeningPort) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), master.port());
         socket.setSoTimeout(ANSWER_MILLIS_MAX);
@@ -44,7 +44,7 @@ final class FalseReplica implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
-    /** Takes the snapshot in; the offset at which it was cut. */
+    /** Reads the snapshot, and returns its replication offset. */
     long transfer() throws IOException {
         List<String> words = List.of(line().split(" "));
         if (!words.getFirst().equals("+FULLRESYNC")) {
@@ -59,7 +59,7 @@ final class FalseReplica implements AutoCloseable {
         return Long.parseLong(words.get(2));
     }
 
-    /** The next line; those that only say that the master is alive are left out. */
+    /** Returns the next line, skipping keep-alive newlines. */
     private String line() throws IOException {
         StringBuilder line = new StringBuilder();
         while (true) {

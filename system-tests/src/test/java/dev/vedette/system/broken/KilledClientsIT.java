@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Clients that CLIENT KILL ends, as sentinels do with all of a server whose role changes. */
+/** CLIENT KILL of many clients, as sentinels send it after a role change. */
 @Execution(ExecutionMode.CONCURRENT)
 class KilledClientsIT {
 
@@ -28,7 +28,7 @@ class KilledClientsIT {
     @TempDir
     Path directory;
 
-    /** Their requests came while the server stood still: a read of theirs is under way when they are killed. */
+    /** The requests arrive while the server is paused, so reads are in progress when the clients are killed. */
     @Test
     void hearOfItThoughTheyHaveJustAsked() throws Exception {
         try (Node server = Node.server(Maker.VEDETTE, directory)) {
@@ -59,7 +59,7 @@ class KilledClientsIT {
         } catch (SocketTimeoutException neither) {
             throw neither;
         } catch (IOException reset) {
-            // An end, too.
+            // A reset closes the connection too.
         }
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A master that is killed while many clients write: a write is with the replicas' sockets before its client is told. */
+/** Kills a master under load. Each write must reach the replicas' sockets before its client gets the reply. */
 @Order(1)
 class KilledMasterIT {
 
@@ -38,7 +38,7 @@ class KilledMasterIT {
 
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
-    /** What a client does until the master is gone. */
+    /** A client's loop, which ends when the master has gone. */
     private interface Client {
         void go(Node master, String name) throws IOException;
     }
@@ -54,7 +54,7 @@ class KilledMasterIT {
         }
     }
 
-    /** What a waiting client was given is not there any more for another one. */
+    /** An element that a blocked client has received is no longer on the replica. */
     @ParameterizedTest(name = "io-threads {0}")
     @ValueSource(ints = {1, 1, 4, 4})
     void leavesNoElementThatItHasGivenAway(int ioThreads) throws Exception {
@@ -66,7 +66,7 @@ class KilledMasterIT {
         }
     }
 
-    /** Kills a master whose clients do these things in turn; answers its replica, when that has taken in all that came. */
+    /** Kills a master whose clients run these loops. Returns its replica, once that has read the whole stream. */
     private Node killUnderLoad(Servers servers, int ioThreads, List<Client> kinds) throws Exception {
         Node master = servers.start(Maker.VEDETTE, "io-threads " + ioThreads, "events-per-io-thread 0");
         Node replica = servers.start(Maker.VEDETTE);

@@ -1,7 +1,6 @@
 /**
- * What a server is given that it ought not to be: bytes that are no command, commands that never end, connections that
- * say nothing, files that cannot be read or written. It answers in Redis's words, for the same is asked of Redis, and
- * goes on serving the others.
+ * Invalid input: protocol errors, incomplete commands, idle connections, and files that cannot be read or written. The
+ * server must report Redis's errors, which the same tests check against Redis, and keep serving other clients.
  */
 @NullMarked
 package dev.vedette.system.broken;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All libraries at once write through a failover of one family, and go on by themselves. */
+/** All client libraries write through a failover at once, and must resume automatically. */
 @Isolated("some seconds without an answer count as a failure here")
 class ClientsFailoverIT {
 
@@ -106,7 +106,10 @@ class ClientsFailoverIT {
         }
     }
 
-    /** Every library writes to the new master, hears it, and was told by a sentinel; then the writing ends. */
+    /**
+     * Asserts that every library writes to the new master, receives its messages and gets +switch-master. Then stops
+     * writing.
+     */
     private void seeWritesGoOn(Node master) throws Exception {
         String told = GuardedFamily.MASTER + " 127.0.0.1 " + family.announcedPort(family.first()) + " 127.0.0.1 "
                 + family.announcedPort(master);
@@ -123,7 +126,7 @@ class ClientsFailoverIT {
         }
     }
 
-    /** What is published arrives; over and over, since a subscription is renewed after the connection. */
+    /** Publishes until the message arrives, because a library resubscribes only after it has reconnected. */
     private static void hears(Node master, WritingLibrary each, String text) {
         Eventually.match(
                 each + " hears '" + text + "'",

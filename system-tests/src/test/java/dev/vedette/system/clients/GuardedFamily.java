@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A master, two replicas and three sentinels of ours, each a process, that have found one another. */
+/** A master, two replicas and three sentinels, as Vedette processes that have discovered each other. */
 final class GuardedFamily implements AutoCloseable {
 
     static final String MASTER = "mymaster";
 
-    /** A master that has no time for so long is replaced, which is not what these tests are about. */
+    /** Long enough that a master which is short of CPU is not replaced. */
     private static final int DOWN_AFTER_MILLIS = 5000;
 
     private final Path home;
@@ -38,7 +38,7 @@ final class GuardedFamily implements AutoCloseable {
         this.home = home;
     }
 
-    /** Starts the family in {@code home}; with certificates it speaks TLS to all but the test itself. */
+    /** Starts the deployment in {@code home}. With certificates, all connections but the test's own use TLS. */
     static GuardedFamily start(Path home, @Nullable Certificates certificates) throws IOException {
         GuardedFamily family = new GuardedFamily(home, certificates);
         try {
@@ -93,7 +93,7 @@ final class GuardedFamily implements AutoCloseable {
         return node;
     }
 
-    /** The master that the family started with. */
+    /** Returns the initial master. */
     Node first() {
         return servers.getFirst();
     }
@@ -107,12 +107,12 @@ final class GuardedFamily implements AutoCloseable {
         return new Sentinels(sentinels.stream().map(this::announcedPort).toList(), certificates);
     }
 
-    /** Orders a failover, as an operator does. */
+    /** Requests a manual failover. */
     void handOver() {
         assertEquals("OK", TestClient.text(sentinels.get(1).port(), "SENTINEL", "FAILOVER", MASTER));
     }
 
-    /** Waits until all sentinels name the same server, another one than the first, and it takes writes. */
+    /** Waits until all sentinels report the same new master, and that server has become a master. */
     Node awaitNewMaster() {
         Set<Integer> named = Eventually.match(
                 "all sentinels name the same new master",

@@ -20,10 +20,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** ioredis, in a process that is told line by line what to do; see src/test/ioredis/client.js. */
+/** ioredis, in a process that reads one request per line; see src/test/ioredis/client.js. */
 final class IoredisLibrary implements Library {
 
-    /** The process gives up by itself after {@link #PATIENCE_MILLIS}; this is for a process that hangs. */
+    /** The process times out on its own after {@link #PATIENCE_MILLIS}. This limit is for a process that hangs. */
     private static final int ANSWER_MILLIS_MAX = 5 * PATIENCE_MILLIS;
 
     private final Process process;
@@ -73,7 +73,7 @@ final class IoredisLibrary implements Library {
                 }
             }
         } catch (IOException ended) {
-            // As below: nobody will answer any more.
+            // The process has gone; pending requests are failed below.
         }
         awaited.values().forEach(answer -> answer.completeExceptionally(new IOException("ioredis ended")));
     }

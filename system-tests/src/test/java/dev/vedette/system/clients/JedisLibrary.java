@@ -17,7 +17,7 @@ import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.SslVerifyMode;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Jedis: the pool of old in RESP 2, the client of today in RESP 3. A subscription is the application's to renew. */
+/** Jedis: the legacy pool with RESP2, and the current client with RESP3. The application must resubscribe. */
 abstract class JedisLibrary implements Library {
 
     private static final long RENEWAL_NANOS = 100_000_000;
@@ -47,7 +47,7 @@ abstract class JedisLibrary implements Library {
         return new Unified(through);
     }
 
-    /** Subscribes at the master of the moment; returns when the subscription has ended. */
+    /** Subscribes at the current master, and blocks until the subscription ends. */
     abstract void subscribe(JedisPubSub listener, String channel);
 
     @Override
@@ -108,7 +108,7 @@ abstract class JedisLibrary implements Library {
         closed = true;
     }
 
-    /** Deprecated in Jedis 8, and what most applications have. */
+    /** Deprecated in Jedis 8, but most applications use it. */
     @SuppressWarnings("deprecation")
     private static final class Pooled extends JedisLibrary {
 

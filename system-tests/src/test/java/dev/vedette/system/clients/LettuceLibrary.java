@@ -15,7 +15,7 @@ import io.lettuce.core.sentinel.api.StatefulRedisSentinelConnection;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Lettuce: one connection to the master that the sentinels name, or one that knows the replicas, too. */
+/** Lettuce, with a plain connection to the master or a master-replica connection. */
 final class LettuceLibrary implements Library {
 
     private final RedisClient client;

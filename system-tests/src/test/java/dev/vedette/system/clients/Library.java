@@ -3,24 +3,24 @@ package dev.vedette.system.clients;
 import java.util.function.Consumer;
 
 /**
- * A client library, connected to the master that the sentinels name. It does what its documentation tells an application
- * to do, and no more. Waits are bounded: what takes longer fails.
+ * A client library that finds the master through the sentinels. It is used only as its documentation recommends. All waits
+ * are bounded.
  */
 interface Library extends AutoCloseable {
 
-    /** How long a library waits for an answer, or for a connection, before it fails. */
+    /** The libraries' command and connect timeout. */
     int PATIENCE_MILLIS = 2000;
 
-    /** Adds a number to a set; returns when the master has acknowledged that. */
+    /** Adds a number to a set, and waits for the master's reply. */
     void write(String key, long number) throws Exception;
 
-    /** Listens to a channel of the master, whoever that is, until the library is closed. */
+    /** Subscribes to a channel of the current master until the library is closed. */
     void listen(String channel, Consumer<String> messages) throws Exception;
 
-    /** Listens to a channel of one sentinel until the library is closed. */
+    /** Subscribes to a channel of one sentinel until the library is closed. */
     void listenAtSentinel(String channel, Consumer<String> messages) throws Exception;
 
-    /** A field of SENTINEL MASTER as the library reads that answer. */
+    /** Returns a field of SENTINEL MASTER, as the library parses it. */
     String masterFieldAtSentinel(String field) throws Exception;
 
     @Override

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client is told of a family.
+ * A client's connection settings.
  *
- * @param certificates whose authority to trust; null where the family speaks plain text
+ * @param certificates the CA to trust, or null without TLS
  */
 record Sentinels(List<Integer> ports, @Nullable Certificates certificates) {}

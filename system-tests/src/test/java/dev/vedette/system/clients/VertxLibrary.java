@@ -18,15 +18,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * vertx-redis-client in sentinel mode with automatic failover: a connection from the pool for every command, or one
- * connection kept. A subscription is the application's to renew. So is a kept connection that stays broken: told of a
- * switch, the client connects anew once, to the master that the first sentinel of its list names at that moment, and
- * that sentinel may be the last to hear of the switch.
+ * vertx-redis-client in sentinel mode with automatic failover, with a pooled connection per command or one long-lived
+ * connection. The application must resubscribe, and must replace a long-lived connection that stays broken: after +switch-
+ * master the client reconnects only once, to the master that its first sentinel reports, and that sentinel may not have
+ * switched yet.
  */
 final class VertxLibrary implements Library {
 
     private static final long RENEWAL_MILLIS = 100;
-    /** Enough for a switch that the client sees through by itself. */
+    /** Long enough for a switch that the client handles automatically. */
     private static final long BROKEN_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final Vertx vertx = Vertx.vertx();

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A library that writes one number after another, and what became of them. A number that failed is not tried again. */
+/** Writes consecutive numbers through a library, and records which were acknowledged. Failed writes are not retried. */
 final class WritingLibrary implements AutoCloseable {
 
     private static final int PAUSE_MILLIS = 1;
@@ -30,7 +30,7 @@ final class WritingLibrary implements AutoCloseable {
         this.library = library;
     }
 
-    /** The set that the numbers go to. */
+    /** Returns the key of the set that receives the numbers. */
     String key() {
         return "written:" + name;
     }
@@ -54,7 +54,7 @@ final class WritingLibrary implements AutoCloseable {
         try {
             library.write(key(), number);
             acknowledged.add(number);
-        } catch (Throwable failure) { // Vert.x throws what is no Exception.
+        } catch (Throwable failure) { // Vert.x also throws throwables that are not exceptions.
             lastFailure = failure;
         }
     }
@@ -64,7 +64,7 @@ final class WritingLibrary implements AutoCloseable {
         return acknowledged;
     }
 
-    /** From here on writes count for {@link #acknowledgedAfterMark}. */
+    /** Only writes that start after this call count for {@link #acknowledgedAfterMark}. */
     void mark() {
         mark = last.get();
     }
@@ -86,7 +86,7 @@ final class WritingLibrary implements AutoCloseable {
         return heardFromSentinel;
     }
 
-    /** Waits until so many writes begun from now on were acknowledged. */
+    /** Waits until the given number of writes that start after this call are acknowledged. */
     void awaitMore(int count) {
         long from = last.get();
         Eventually.match(
@@ -95,7 +95,7 @@ final class WritingLibrary implements AutoCloseable {
                 state -> acknowledgedAfter(from).size() >= count);
     }
 
-    /** Ends the writing; the write that is under way is waited for. */
+    /** Stops writing, and waits for the write in progress. */
     void stop() throws InterruptedException {
         writer.shutdown();
         if (!writer.awaitTermination(10L * Library.PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {

@@ -1,7 +1,6 @@
 /**
- * The client libraries that people use, each connected through three of our sentinels to a family of ours: it must go on
- * by itself when the master dies or hands over. Every library does so in its own way; a fault of ours in a reply or in
- * the order of events shows here and nowhere else.
+ * Popular client libraries, each connected to a replication group through three sentinels. They must resume automatically
+ * after a crash or a planned failover. Each depends on different details of the replies and the order of events.
  */
 @NullMarked
 package dev.vedette.system.clients;

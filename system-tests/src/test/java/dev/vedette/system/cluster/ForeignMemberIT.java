@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Somebody joins the cluster without its secret, listens to everything, and says again, changes and forges what the members
- * say, while their master dies.
+ * A peer without the secret joins the Hazelcast cluster. It records, replays, alters and forges the members' messages while
+ * their master is killed.
  */
 class ForeignMemberIT {
 
@@ -51,7 +51,7 @@ class ForeignMemberIT {
     private final List<Node> servers = new ArrayList<>();
     private final List<Node> sentinels = new ArrayList<>();
 
-    /** All that was said, by address. */
+    /** All recorded messages, by event-bus address. */
     private record Said(String address, Object body) {}
 
     private final Queue<Said> heard = new ConcurrentLinkedQueue<>();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demo as a newcomer meets it: what it prints is typed, and does what it says. */
+/** Runs the commands that the demo prints, and checks their effects. */
 class DemoIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) // a demo that fails refers to its logs
@@ -57,7 +57,7 @@ class DemoIT {
         return Program.bin("vedette", arguments).in(directory).start().stopGracefully();
     }
 
-    /** The first line of the guide that begins with these words. */
+    /** Returns the first line of the guide with this prefix. */
     private static String printed(RunningProgram demo, String words) throws IOException {
         Matcher line =
                 Pattern.compile("^  (" + words + ".*)$", Pattern.MULTILINE).matcher(demo.out());
@@ -87,10 +87,10 @@ class DemoIT {
     @Test
     void aKilledMasterIsReplacedAndComesBackAsAReplica() throws Exception {
         FamilyPlan plan = plan();
-        try (RunningProgram demo = demo(plan, "--down-after", "8000")) { // a busy master is not to be replaced
+        try (RunningProgram demo = demo(plan, "--down-after", "8000")) { // a busy master must not be replaced
             awaitReady(demo);
             int master = plan.masterPort();
-            // WAIT is about what the same connection has written.
+            // WAIT covers only the writes of its own connection.
             try (TestClient client = new TestClient(master)) {
                 assertEquals("OK", client.text("SET", "greeting", "hello"));
                 assertEquals("2", client.text("WAIT", "2", "10000"));

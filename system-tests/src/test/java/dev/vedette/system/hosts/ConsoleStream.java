@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** All that the console tells a browser which watches it the whole time. */
+/** Records the event stream that the console sends to a browser. */
 final class ConsoleStream {
 
     private static final String DATA = "data: ";
@@ -26,7 +26,7 @@ final class ConsoleStream {
 
     private ConsoleStream() {}
 
-    /** Reads the stream of {@code GET /api/events}, on a thread of its own, until it ends. */
+    /** Reads {@code GET /api/events} on its own thread until the stream ends. */
     static ConsoleStream follow(BufferedReader events) {
         ConsoleStream stream = new ConsoleStream();
         Thread thread = new Thread(() -> stream.read(events), "console-stream");
@@ -59,7 +59,7 @@ final class ConsoleStream {
         }
     }
 
-    /** Nodes that speak for themselves on the event bus now. */
+    /** Returns the nodes that currently report over the event bus. */
     synchronized Set<String> heardOnBus() {
         Set<String> heard = new TreeSet<>();
         nodes.forEach((id, node) -> {
@@ -70,7 +70,7 @@ final class ConsoleStream {
         return heard;
     }
 
-    /** Servers that are shown as masters: neither silent nor replaced by another. */
+    /** Returns the servers that are shown as masters, and are neither unreachable nor replaced. */
     synchronized Set<String> masters() {
         Set<String> masters = new TreeSet<>();
         nodes.forEach((id, node) -> {
@@ -83,12 +83,12 @@ final class ConsoleStream {
         return masters;
     }
 
-    /** How many headlines there were so far. */
+    /** Returns the number of headlines so far. */
     synchronized int headlines() {
         return headlines.size();
     }
 
-    /** The headlines after the first {@code seen}, and the one that stood then. */
+    /** Returns the headline that was current after {@code seen} headlines, and all later ones. */
     synchronized List<JsonObject> headlinesFrom(int seen) {
         return List.copyOf(headlines.subList(Math.max(0, seen - 1), headlines.size()));
     }

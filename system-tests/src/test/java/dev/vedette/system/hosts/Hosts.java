@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Machines as network namespaces, joined by a bridge in one more. The network that the tests run in is not touched, and
- * nothing is left behind: a namespace ends with the process that holds it, and that one with its standard input.
+ * Simulates hosts as network namespaces, joined by a bridge in another namespace. The machine's own network is not changed.
+ * Each namespace is held by a process that exits when its standard input closes, so nothing is left behind.
  */
 final class Hosts implements AutoCloseable {
 
     private static final String NETWORK = "10.203.7.";
     private static final String HOLD = "ip link set lo up && echo held && exec cat > /dev/null";
 
-    /** Who is not root gets namespaces in which it is, where the kernel allows that. */
+    /** Without root, use a user namespace if the kernel allows it. */
     private final boolean root;
 
-    /** What holds the bridge's namespace, and then the hosts'. */
+    /** The processes that hold the bridge's namespace and then the hosts'. */
     private final List<Process> holders = new ArrayList<>();
 
     private Hosts(boolean root) {
@@ -29,9 +29,9 @@ final class Hosts implements AutoCloseable {
     }
 
     /**
-     * Makes hosts 1 to {@code count}, with their cables in.
+     * Creates hosts 1 to {@code count}, all connected.
      *
-     * @throws IOException when this machine does not allow it, with what it said
+     * @throws IOException if this machine does not permit namespaces; the message has the tool's output
      */
     static Hosts start(int count) throws IOException, InterruptedException {
         Hosts hosts =
@@ -78,7 +78,7 @@ final class Hosts implements AutoCloseable {
         return NETWORK + host;
     }
 
-    /** The network as {@code <interface>} names it. */
+    /** Returns the network in the notation of {@code <interface>}. */
     static String network() {
         return NETWORK + "*";
     }
@@ -91,7 +91,7 @@ final class Hosts implements AutoCloseable {
         link("set", cable(host), "up");
     }
 
-    /** The command line that runs a command on a host; the command replaces what it begins with, and has its process id. */
+    /** Returns the command line that runs a command on a host. It execs the command, which so keeps the process ID. */
     List<String> on(int host, List<String> command) {
         List<String> words = new ArrayList<>(
                 List.of("nsenter", "--target", Long.toString(holders.get(host).pid()), "--net"));
@@ -102,7 +102,7 @@ final class Hosts implements AutoCloseable {
         return words;
     }
 
-    /** Runs a command on a host and returns what it wrote. */
+    /** Runs a command on a host and returns its output. */
     String run(int host, String... command) throws IOException, InterruptedException {
         Program.Result result = Program.of("env", on(host, List.of(command))).run();
         if (result.status() != 0) {

@@ -25,7 +25,7 @@ final class HostsFamily implements AutoCloseable {
     private static final String SMALL = " -Xmx128m";
     private static final int PATIENCE_SECONDS = 20;
 
-    /** Sends $2 to $0:$1, and writes what comes back until the connection ends, or $3 seconds are over if it is not 0. */
+    /** Sends $2 to $0:$1, and prints the response until the connection closes, or for $3 seconds if that is not 0. */
     private static final String TALK =
             "exec 3<>\"/dev/tcp/$0/$1\" && printf %s \"$2\" >&3 && exec timeout \"$3\" cat <&3";
 
@@ -35,7 +35,7 @@ final class HostsFamily implements AutoCloseable {
     private final Map<String, RunningProgram> processes = new HashMap<>();
     private final List<Process> streams = new ArrayList<>();
 
-    /** Writes the configuration; nothing runs yet. The first host has the master. */
+    /** Writes the configuration without starting anything. The first host has the master. */
     HostsFamily(Hosts hosts, int count, Path directory) throws IOException {
         this.hosts = hosts;
         this.count = count;
@@ -62,7 +62,7 @@ final class HostsFamily implements AutoCloseable {
                     %s
                     """.formatted(
                             SERVER_PORT, home, host == 1 ? "" : "replicaof " + master));
-            // A process of a busy machine that gets no processor for some seconds is not down.
+            // A process that is short of CPU for some seconds must not count as down.
             Files.writeString(home.resolve("sentinel.conf"), """
                     port %d
                     bind 0.0.0.0
@@ -120,12 +120,12 @@ final class HostsFamily implements AutoCloseable {
         return home(host).resolve(program + ".log");
     }
 
-    /** Everything that a program on a host has logged. */
+    /** Returns the log of a program on a host. */
     String logOf(int host, String program) throws IOException {
         return Files.readString(log(host, program));
     }
 
-    /** Everything that was logged anywhere. */
+    /** Returns all logs. */
     String logs() throws IOException {
         StringBuilder all = new StringBuilder();
         for (int host = 1; host <= count; host++) {
@@ -138,7 +138,7 @@ final class HostsFamily implements AutoCloseable {
         return all.toString();
     }
 
-    /** Ends a host's server and sentinel at once, without a chance to say good-bye. */
+    /** Kills a host's server and sentinel, so that they cannot notify their peers. */
     void killNodes(int host) {
         for (String program : List.of("server", "sentinel")) {
             RunningProgram process = processes.remove(program + host);
@@ -148,7 +148,7 @@ final class HostsFamily implements AutoCloseable {
         }
     }
 
-    /** Watches the console, from its own host, as soon as it runs. */
+    /** Connects to the console from its own host, as soon as it runs. */
     ConsoleStream watchConsole() throws IOException {
         Eventually.match("the console listens", () -> logOf(count, "console"), log -> log.contains("Console is at"));
         String host = Hosts.address(count);
@@ -157,7 +157,7 @@ final class HostsFamily implements AutoCloseable {
         return ConsoleStream.follow(stream.inputReader());
     }
 
-    /** Every server and sentinel, as the console names them. */
+    /** Returns the console's IDs of all servers and sentinels. */
     Set<String> all() {
         Set<String> all = new TreeSet<>();
         for (int host = 1; host <= count; host++) {
@@ -171,7 +171,7 @@ final class HostsFamily implements AutoCloseable {
         return Hosts.address(host) + ":" + SERVER_PORT;
     }
 
-    /** What a server or sentinel answers to a client on its own host: the texts of its reply, in order. */
+    /** Sends a command to a node from its own host, and returns the texts of the reply in order. */
     List<String> ask(int host, int port, String command) throws IOException, InterruptedException {
         Process client = talk(host, port, command + "\r\nquit\r\n", PATIENCE_SECONDS);
         try (var reply = client.inputReader()) {

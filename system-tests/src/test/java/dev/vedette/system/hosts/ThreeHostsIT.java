@@ -25,19 +25,19 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A family on three hosts whose cables are pulled for 5, 30 and 90 seconds. One family serves all tests, since its start
- * takes longer than most of what they check; each leaves it whole.
+ * A deployment on three hosts, with network partitions of 5, 30 and 90 seconds. The tests share it because it starts slowly,
+ * and each leaves it healthy.
  */
 @EnabledIfSystemProperty(
         named = "vedette.hosts",
         matches = "yes",
-        disabledReason = "it takes minutes, and a quiet machine: make test-hosts")
+        disabledReason = "needs root and an idle machine; make test-hosts and make test-long run it")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeHostsIT {
 
     private static final int HOSTS = 3;
 
-    /** All are heard on the event bus within ten seconds of a cut; on a machine that is busy with other things, later. */
+    /** All nodes report on the event bus within ten seconds after a partition, or later on a busy machine. */
     private static final Duration WHOLE_LIMIT = Duration.ofSeconds(40);
 
     private static final Pattern STACK_TRACE = Pattern.compile("\\sat [\\w.$/]+\\(\\w+\\.java");
@@ -131,7 +131,7 @@ class ThreeHostsIT {
         assertEquals(Set.of(HostsFamily.server(1)), console.masters());
     }
 
-    /** Meanwhile one of the others has no power for a moment, which nobody can tell the console. */
+    /** Meanwhile another host restarts, and the console cannot be notified. */
     @Test
     @Order(2)
     void theConsolesHostIsCutOffForThirtySeconds() throws Exception {
@@ -185,7 +185,7 @@ class ThreeHostsIT {
         }
     }
 
-    /** The bus is whole before the log says so, and a host that is still missed would not be named again. */
+    /** The event bus recovers before that is logged, and a host that still counts as missing would not be logged again. */
     private static void awaitNoHostMissed(int host) {
         Eventually.holds("server " + host + " misses no host", () -> {
             String log = family.logOf(host, "server");
@@ -194,7 +194,7 @@ class ThreeHostsIT {
         });
     }
 
-    /** A server names a missing host once, and its return once; {@code before} is its log from before the cut. */
+    /** A server logs a missing host once, and its return once. {@code before} is its log from before the partition. */
     private static void assertTellsOfCut(int host, String before, int missing) {
         Eventually.holds("server " + host + " tells of the cut", () -> {
             String log = family.logOf(host, "server").substring(before.length());

@@ -1,6 +1,6 @@
 /**
- * A family on several hosts: network namespaces with cables that can be pulled. Tests are skipped where the machine does
- * not let namespaces be made.
+ * A deployment on several simulated hosts, with network partitions. The tests are skipped if the machine does not permit
+ * network namespaces.
  */
 @NullMarked
 package dev.vedette.system.hosts;

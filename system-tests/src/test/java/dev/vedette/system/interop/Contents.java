@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** All that a server holds, as a client can read it: what is equal here is equal to every client. */
+/** A server's whole dataset, as clients can read it. */
 final class Contents {
 
     private static final byte[] ALL = bytes("0");
@@ -27,7 +27,7 @@ final class Contents {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Of every key, named by its database and itself: type, moment at which it ends, value. */
+    /** The type, expiry time and value of each key, by database and name. */
     static SortedMap<String, String> of(TestClient client) throws IOException {
         SortedMap<String, String> found = new TreeMap<>();
         for (String database : client.info("keyspace").keySet()) {
@@ -39,13 +39,13 @@ final class Contents {
     }
 
     /**
-     * Waits until the replica has read all that the master has; then both hold the same, and think so.
+     * Waits until the replica has caught up, and asserts that both have the same data and digest.
      *
-     * @return how many keys
+     * @return the number of keys
      */
     static int assertSame(Node master, Node replica) throws IOException {
         replica.awaitSynced(master);
-        // One behind another replica may hear of a new history a moment after the last byte.
+        // A chained replica may learn a new replication ID shortly after the last byte.
         replica.awaitInfo("replication", "master_replid", master.info("replication", "master_replid"));
         try (TestClient here = master.connect();
                 TestClient there = replica.connect()) {

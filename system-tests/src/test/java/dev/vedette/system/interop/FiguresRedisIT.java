@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What monitoring reads: after the same commands each figure of INFO, MEMORY STATS and CLIENT LIST is of the same kind as a
- * redis-server's and, unless it is listed below, the same or of the same size, so that an alarm made for Redis stays silent.
+ * Compares INFO, MEMORY STATS and CLIENT LIST with a redis-server's after the same commands. Each metric must have the same
+ * format and, unless it is listed below, the same value or magnitude, so that alerts written for Redis do not fire.
  */
 class FiguresRedisIT {
 
-    /** How a value is written. What reads one kind may fail at another. */
+    /** A value's format. A parser for one format may fail on another. */
     private enum Kind {
         WHOLE("-?\\d+"),
         DECIMAL("-?\\d+\\.\\d+"),
@@ -48,7 +48,7 @@ class FiguresRedisIT {
         }
     }
 
-    /** Measured, so never quite the same: the larger may be so many times the smaller. */
+    /** Measured values may differ by this factor. */
     private static final double TIMES_MAX = 4;
 
     private static final Pattern MEASURED = Pattern.compile(
@@ -58,28 +58,28 @@ class FiguresRedisIT {
                     + "|(peak|total|startup)\\.allocated|overhead\\.total|keys\\.bytes-per-key|dataset\\..*|peak\\.percentage"
                     + "|.*\\.ratio|fragmentation|lru_clock|server_time_usec|rdb_last_save_time|db0\\.avg_ttl");
 
-    /** Figures of one process and no other, times of a machine that may be busy, and what is known to differ. */
+    /** Values that are specific to a process, timings, and known differences. */
     private static final Pattern ONLY_OF_THE_SAME_KIND =
             Pattern.compile("redis_version|redis_build_id|multiplexing_api|atomicvar_api"
                     + "|gcc_version|process_id|run_id|tcp_port|executable|config_file|uptime_in_seconds|mem_allocator|master_replid"
                     + "|id|addr|laddr|fd|age|idle"
                     + "|.*_cpu_.*|.*usec.*|latency_percentiles.*|instantaneous_.*|total_reads_processed|total_writes_processed"
-                    // The Java runtime takes some 100 MB for itself.
+                    // The JVM itself takes about 100 MB.
                     + "|used_memory_rss(_human)?|allocator[._-].*|allocator-.*|rss[_-]overhead[._-]bytes|(mem_)?fragmentation[._]bytes"
-                    // Tables of the databases are smaller here.
+                    // Vedette's hash tables are smaller.
                     + "|db\\.0\\.overhead\\.hashtable\\..*"
-                    // Clients share the arrays for their requests and replies.
+                    // Vedette's clients share their request and reply buffers.
                     + "|mem_clients_normal|clients\\.normal|client_recent_max_.*|qbuf-free|rbs|rbp|tot-mem|reply_buffer_.*"
-                    // How often the test asks, and a replica tells how far it is; a new replica here does not ask for a
-                    // part.
+                    // These depend on the number of polls and ACKs. A new Vedette replica does not request a partial
+                    // resync.
                     + "|total_connections_received|total_commands_processed|total_net_.*|cmdstat_(info|ping|psync|replconf)\\..*"
                     + "|slave0\\.(port|offset|lag)|master_port|master_last_io_seconds_ago|.*repl_offset|repl_backlog_histlen"
                     + "|sync_partial_err"
-                    // A full synchronization forks there.
+                    // Redis forks for a full sync.
                     + "|rdb_last_bgsave_time_sec|rdb_last_cow_size|total_forks"
-                    // What a replica has not been sent yet is in the backlog, which counts as the replica's there.
+                    // Unsent stream data is in the backlog, which Redis attributes to the replica.
                     + "|oll|omem"
-                    // Empty tables count there.
+                    // Redis counts empty tables.
                     + "|used_memory_(functions|scripts|scripts_human)|functions\\.caches");
 
     private static final List<String> OURS = List.of(
@@ -111,7 +111,7 @@ class FiguresRedisIT {
     @TempDir
     Path folder;
 
-    /** A server that has counted nothing yet: the test may have asked it while it was loading, which is an error. */
+    /** Starts a server and resets its statistics, because a poll during the load counts as an error. */
     private static Node start(Servers servers, Maker maker, String... config) throws IOException {
         String[] withOneThread = Arrays.copyOf(config, config.length + 1);
         withOneThread[config.length] = "io-threads 1";
@@ -135,7 +135,7 @@ class FiguresRedisIT {
         client.text("SAVE");
     }
 
-    /** Compares what both say; what the real one does not have must be ours alone. */
+    /** Compares both replies. A field that Redis lacks must be listed as Vedette's own. */
     private static void compare(Map<String, String> redis, Map<String, String> ours) {
         Map<String, String> wrong = new TreeMap<>();
         redis.forEach((name, expected) -> {
@@ -177,7 +177,7 @@ class FiguresRedisIT {
         return Double.parseDouble(digits) * Math.pow(1024, power);
     }
 
-    /** Fields; those that hold several ({@code db0:keys=1,expires=0}) one by one. */
+    /** Returns the fields, with compound ones such as {@code db0:keys=1,expires=0} split into their parts. */
     private static Map<String, String> info(TestClient client, String section) throws IOException {
         Map<String, String> fields = new LinkedHashMap<>();
         client.info(section).forEach((name, value) -> {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Writes of all kinds, small and large, in every encoding that Redis has: the same ones for the same seed. Every command
- * is valid whatever came before, since the name of a key says its type.
+ * Generates seeded writes of all kinds and sizes, in every encoding of Redis. A key's name determines its type, so every
+ * command is valid in any order.
  */
 final class Load {
 
@@ -81,7 +81,7 @@ final class Load {
         return all;
     }
 
-    /** A hundred elements; those of a hash and a sorted set each with something before it. */
+    /** Builds a command with 100 elements. For a hash or sorted set, each is preceded by its field or score. */
     private static byte[][] many(String command, String key, int from, String before, String after) {
         List<String> words = new ArrayList<>(List.of(command, key));
         for (int i = from; i < from + 100; i++) {
@@ -94,7 +94,7 @@ final class Load {
         return words(words.toArray(String[]::new));
     }
 
-    /** The next commands; several that belong together, or one. */
+    /** Returns the next command, or several that belong together. */
     List<byte[][]> next() {
         if (random.nextInt(20) == 0) {
             return List.of(words("MULTI"), write(), write(), words("EXEC"));
@@ -199,7 +199,7 @@ final class Load {
         };
     }
 
-    /** What a consumer does, as a script: a command of its own would fail where there is no group. */
+    /** A consumer's commands, in a script because they would fail on their own if the group is missing. */
     private byte[][] readOfGroup(byte[] key) {
         String group = "group" + random.nextInt(2);
         String create = "redis.pcall('XGROUP', 'CREATE', KEYS[1], '" + group + "', '0', 'MKSTREAM');";
@@ -212,7 +212,7 @@ final class Load {
         return script(create + read + (random.nextBoolean() ? work : claim), key, key);
     }
 
-    /** Strings that are bits or counts, and sorted sets that are places. */
+    /** Bitmaps, HyperLogLogs and geo sets. */
     private byte[][] bits() {
         String number = Integer.toString(random.nextInt(2000));
         return switch (random.nextInt(8)) {

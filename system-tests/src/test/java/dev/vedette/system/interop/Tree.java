@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The servers of a {@link TreePlan}, and what their data must be: every so often a number is appended to a list, so that
- * what a server holds of it tells how far its history goes and whether anything is missing before that.
+ * Runs a {@link TreePlan} and checks the data. Consecutive numbers, the marks, are appended to a list between the writes. A
+ * server's list shows how far its history reaches and whether it has gaps.
  */
 final class Tree implements AutoCloseable {
 
     private static final String MARKS = "marks";
-    /** A mark comes with every so many commands. */
+    /** The number of commands per mark. */
     private static final int MARK_EVERY = 20;
 
     private static final byte[][] TO_THE_MARKS = words("SELECT", "0");
@@ -30,13 +30,13 @@ final class Tree implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final int[] masters = new int[TreePlan.SERVERS];
     private final Load load;
-    /** The marks of every history that there has been; the last one is that of the present master. */
+    /** The marks of every history so far. The last is the current master's. */
     private final List<List<String>> histories = new ArrayList<>(List.of(new ArrayList<>()));
 
     private int marked;
     private int master;
     private TestClient client;
-    /** Commands whose answers have not been read. */
+    /** Commands whose replies have not been read. */
     private List<byte[][]> unanswered = new ArrayList<>();
 
     Tree(Servers servers, List<Maker> makers, long seed) throws IOException {
@@ -92,14 +92,14 @@ final class Tree implements AutoCloseable {
         unanswered.add(command);
     }
 
-    /** None may be an error. */
+    /** Reads the pending replies, and asserts that none is an error. */
     private void readAnswers() throws IOException {
         List<byte[][]> commands = unanswered;
         unanswered = new ArrayList<>();
         Writer.read(client, commands);
     }
 
-    // ------------------------------------------------------------------ what is done to servers
+    // ------------------------------------------------------------------ actions
 
     private void cut(int replica, boolean atMaster) throws IOException {
         try (TestClient at = nodes.get(atMaster ? masters[replica] : replica).connect()) {
@@ -147,7 +147,7 @@ final class Tree implements AutoCloseable {
         node.awaitServing();
     }
 
-    /** A server that loads its master's data refuses most commands. */
+    /** Retries while the server replies with LOADING. */
     private static void askWhenLoaded(TestClient at, String... words) {
         Reply reply = Eventually.match(
                 "the answer to " + String.join(" ", words) + " is another one than LOADING",
@@ -157,8 +157,8 @@ final class Tree implements AutoCloseable {
     }
 
     /**
-     * What the old master alone has is lost. The new one may not have got that master's data at all, and have what an
-     * earlier one had; but of what it has nothing may be missing.
+     * Writes that only the old master has are lost. The new master's marks must be a prefix of some history, which may be an
+     * earlier master's.
      */
     private void promote(int replica) throws IOException {
         readAnswers();
@@ -190,7 +190,7 @@ final class Tree implements AutoCloseable {
         return found;
     }
 
-    // ------------------------------------------------------------------ what must be
+    // ------------------------------------------------------------------ checks
 
     private void quietly(Step step) throws Exception {
         settle();
@@ -209,7 +209,7 @@ final class Tree implements AutoCloseable {
         return fulls;
     }
 
-    /** Waits until everybody has everything; then all must be equal, and know of each other. */
+    /** Waits until all replicas have caught up, and checks their data and their masters' replica lists. */
     void settle() throws IOException {
         readAnswers();
         Node head = nodes.get(master);
@@ -231,7 +231,7 @@ final class Tree implements AutoCloseable {
         }
     }
 
-    /** The replicas of a server have told it how far they are. */
+    /** Waits until a server's replicas have acknowledged its offset. */
     private static void assertAcknowledged(Node node, int replicas) {
         Eventually.match(
                 replicas + " replicas of " + node + " are online and where it is",

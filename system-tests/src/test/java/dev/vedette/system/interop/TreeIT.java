@@ -17,11 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Five servers, replicas of each other in a tree, while links are cut, servers end and start, follow others, stand still
- * and change places. In the end all hold the same, and every write that the history which survived has ever held. Seeds
- * that are even let some of the servers be Redis's.
+ * Five servers replicate in a tree, with broken links, restarts, moves, pauses and promotions. In the end all must have the
+ * same data, with every write of the surviving history. With even seeds, some servers are Redis.
  *
- * <p>{@code -Dvedette.tree.seeds=17,18} chooses the seeds.
+ * <p>{@code -Dvedette.tree.seeds=17,18} selects the seeds.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)

@@ -7,46 +7,46 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * What is done to a tree of replicas, decided by a seed alone: the same seed, the same plan, whatever comes of it.
+ * The actions on a tree of replicas. They depend only on the seed.
  *
- * @param makers whose program each server is; number 0 is the master to begin with
- * @param steps what is done, in this order
+ * @param makers each server's implementation; server 0 is the initial master
+ * @param steps the actions, in order
  */
 record TreePlan(List<Maker> makers, List<Step> steps) {
 
-    /** Servers of a tree. */
+    /** The number of servers. */
     static final int SERVERS = 5;
 
     private static final int STEPS = 20;
     private static final int COMMANDS_MAX = 600;
 
-    /** One thing that is done; servers by number. */
+    /** One action. Servers are identified by index. */
     sealed interface Step {
-        /** So many commands go to the master; the answers are waited for later. */
+        /** Sends commands to the master. The replies are read later. */
         record Write(int commands) implements Step {}
 
-        /** A replica's link to its master is cut, at either end. */
+        /** Kills a replica's link, at either end. */
         record Cut(int replica, boolean atMaster) implements Step {}
 
-        /** A replica follows another one of the tree, none of those below it. */
+        /** Attaches a replica to another server that is not below it. */
         record Move(int replica, int master) implements Step {}
 
-        /** A server saves its data, ends and starts again. */
+        /** Restarts a server with SHUTDOWN SAVE. */
         record Restart(int server) implements Step {}
 
-        /** A replica is killed and starts again with what it saved last, or with nothing. */
+        /** Kills a replica, and restarts it from its last dump, if any. */
         record Kill(int replica) implements Step {}
 
         /** A replica becomes the master, and the old master its replica. */
         record Promote(int replica) implements Step {}
 
-        /** A replica stands still for a while. */
+        /** Pauses a replica with SIGSTOP. */
         record Freeze(int replica) implements Step {}
 
-        /** It goes on. */
+        /** Resumes the paused replica. */
         record Thaw(int replica) implements Step {}
 
-        /** Everybody is waited for; then this is done, for which nobody may need all data anew. */
+        /** Waits until all replicas have caught up, then takes a step that must not cause a full sync. */
         record Quietly(Step step) implements Step {}
     }
 
@@ -54,7 +54,7 @@ record TreePlan(List<Maker> makers, List<Step> steps) {
         return new Planner(seed).plan();
     }
 
-    /** Knows who follows whom while the plan is made. */
+    /** Tracks the topology while the plan is generated. */
     private static final class Planner {
         private final Random random;
         private final boolean mixed;
@@ -112,7 +112,7 @@ record TreePlan(List<Maker> makers, List<Step> steps) {
             return yes ? new Step.Quietly(step) : step;
         }
 
-        /** A master that stands still cannot be asked to cut the link. */
+        /** A paused master cannot run CLIENT KILL. */
         private Step cut(int replica, boolean atMaster) {
             return new Step.Cut(replica, atMaster && masters[replica] != frozen);
         }
@@ -146,7 +146,7 @@ record TreePlan(List<Maker> makers, List<Step> steps) {
             return all[random.nextInt(all.length)];
         }
 
-        /** Whether a server is that one, or gets the stream by way of it. */
+        /** Returns whether {@code server} is {@code above} or replicates through it. */
         private boolean isBelow(int server, int above) {
             int at = server;
             while (at != above && at != master) {

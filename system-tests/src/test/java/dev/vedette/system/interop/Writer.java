@@ -52,7 +52,7 @@ final class Writer implements AutoCloseable {
         }
     }
 
-    /** Sends commands at once; none may be answered by an error. */
+    /** Pipelines commands, and asserts that no reply is an error. */
     static void send(TestClient client, List<byte[][]> commands) throws IOException {
         for (byte[][] command : commands) {
             client.send(command);
@@ -60,7 +60,7 @@ final class Writer implements AutoCloseable {
         read(client, commands);
     }
 
-    /** Reads the answers to commands that were sent; none may be an error. */
+    /** Reads the replies to commands that were sent, and asserts that none is an error. */
     static void read(TestClient client, List<byte[][]> commands) throws IOException {
         for (byte[][] command : commands) {
             Reply reply = client.read();
@@ -76,7 +76,7 @@ final class Writer implements AutoCloseable {
         }
     }
 
-    /** Waits until so many more commands were written. */
+    /** Waits until the given number of further commands has been written. */
     void awaitWritten(int commands) {
         long until = written.get() + commands;
         wanted = until;
@@ -91,7 +91,7 @@ final class Writer implements AutoCloseable {
         }
     }
 
-    /** Ends the writing; fails if a write failed. */
+    /** Stops writing, and fails if a write has failed. */
     void stop() throws InterruptedException {
         stopping = true;
         thread.join();

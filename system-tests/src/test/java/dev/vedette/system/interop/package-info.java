@@ -1,6 +1,6 @@
 /**
- * Vedette and Redis in one family, each in every place: what one writes, the other must hold, key by key and byte by
- * byte, whichever way it came there.
+ * Vedette and Redis in one replication group, in every role. All servers must have identical data, whether it arrived in a
+ * snapshot or in the replication stream.
  */
 @NullMarked
 package dev.vedette.system.interop;

@@ -45,7 +45,7 @@ class OtherSystemsIT {
                 Files.createDirectory(lib.resolve("native")));
     }
 
-    /** The files of a folder but for Netty's native libraries. */
+    /** Lists a directory, without Netty's native libraries. */
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.list(from).filter(Files::isRegularFile)) {
             for (Path file : files.toList()) {
@@ -63,7 +63,7 @@ class OtherSystemsIT {
                 "--mount",
                 "sh",
                 "-c",
-                // Without /proc the loader does not know where a program is, and what is beside it.
+                // Without /proc, the dynamic loader cannot find the libraries beside a program.
                 "mount -t tmpfs none /proc && export JAVA_HOME=" + java + " LD_LIBRARY_PATH=" + java + "/lib:" + java
                         + "/lib/server && exec \"$0\" \"$@\"",
                 directory.resolve("installation/bin/" + program).toString()));

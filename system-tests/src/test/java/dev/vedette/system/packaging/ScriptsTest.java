@@ -133,7 +133,7 @@ class ScriptsTest {
         return Files.readString(directory.resolve(file));
     }
 
-    /** The names of all files below a folder whose path ends so. */
+    /** Returns the names of all files below a directory whose path has this suffix. */
     private List<String> namesBelow(String folder, String end) throws IOException {
         try (Stream<Path> files = Files.walk(directory.resolve(folder))) {
             return files.filter(file -> file.toString().endsWith(end))

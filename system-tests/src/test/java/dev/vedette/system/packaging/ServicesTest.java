@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The units of the Debian package name what the package holds. */
+/** The Debian package's systemd units refer only to files in the package. */
 class ServicesTest {
 
     private static final Path DEBIAN = Path.of("..", "packaging", "debian");

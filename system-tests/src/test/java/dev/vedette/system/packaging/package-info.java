@@ -1,4 +1,4 @@
-/** What packages and images consist of, as far as it can be tested without installing one; {@code make test-packages} does. */
+/** Checks the contents of packages and images without installing them. {@code make test-packages} installs one. */
 @NullMarked
 package dev.vedette.system.packaging;
 

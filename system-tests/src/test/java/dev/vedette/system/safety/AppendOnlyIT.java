@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Servers that keep an append-only file, and what is there when they were killed. */
+/** The data of servers with an AOF after {@code kill -9}. */
 class AppendOnlyIT {
 
     private static final String MANIFEST = "appendonlydir/appendonly.aof.manifest";
@@ -32,7 +32,7 @@ class AppendOnlyIT {
     @TempDir
     Path folder;
 
-    /** A process that dies takes nothing with it that a client was told of, whenever the disk is asked. */
+    /** A killed process loses no acknowledged write, with any fsync policy. */
     @ParameterizedTest
     @ValueSource(strings = {"always", "everysec", "no"})
     void whatWasAcknowledgedIsThereAfterAKill(String policy) throws Exception {
@@ -84,7 +84,7 @@ class AppendOnlyIT {
                 acknowledged.set(now);
             }
         } catch (IOException killed) {
-            // As it was meant.
+            // The server was killed, as intended.
         }
     }
 
@@ -94,7 +94,7 @@ class AppendOnlyIT {
         }
     }
 
-    /** A tenth of a second after a history began, the file says where it stands in it. */
+    /** Waits until the manifest has the master's replication ID, which takes about 100 ms. */
     private static void awaitHistory(Node server, Node master) throws IOException {
         String history = master.info("replication", "master_replid");
         Eventually.match("the file names the history", () -> manifest(server), text -> text.contains(history));
@@ -193,7 +193,7 @@ class AppendOnlyIT {
         }
     }
 
-    /** The file is cut in the midst of a command, as by a power cut; one replica has all, the other a part of the rest. */
+    /** The AOF is truncated inside a command, as by a power loss. One replica has the whole tail, and the other a part. */
     @Test
     void aMasterTakesBackFromItsReplicasWhatItsFileLost() throws Exception {
         try (Servers servers = new Servers(folder)) {
@@ -275,7 +275,7 @@ class AppendOnlyIT {
         }
     }
 
-    /** The offsets of its writes were higher than those of the new history will be for long. */
+    /** The client's earlier writes have offsets far above those of the new history. */
     @ParameterizedTest
     @ValueSource(strings = {"always", "no"})
     void aClientIsAnsweredWhenItsServerHasTakenAnotherHistory(String policy) throws Exception {
@@ -315,7 +315,7 @@ class AppendOnlyIT {
         }
     }
 
-    /** Such a script lets the event loop turn, and what stands behind it in the file must not overtake it. */
+    /** A busy script lets the event loop run, and later commands in the AOF must not overtake it. */
     @Test
     void aSlowScriptInTheFileRunsToItsEnd() throws Exception {
         try (Servers servers = new Servers(folder)) {

@@ -41,7 +41,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
-/** Encrypted connections: of clients, between servers, and of sentinels; with Redis's programs at the other end. */
+/** TLS for clients, replication and sentinels, with Redis's programs as peers. */
 class TlsIT {
 
     @TempDir
@@ -60,7 +60,7 @@ class TlsIT {
         nodes.forEach(Node::close);
     }
 
-    /** A node that can be asked in plain text as well, by its other port. */
+    /** A node with both a TLS port and a plain-text port. */
     private Node start(Maker maker, Node.Kind kind, int tlsPort, String... lines) throws IOException {
         Node node = new Node(maker, kind, folder.resolve("node" + nodes.size()), Ports.reserve());
         nodes.add(node);
@@ -257,7 +257,7 @@ class TlsIT {
         }
     }
 
-    /** One of the sentinels is Redis's, and both must agree; so is one of the replicas. */
+    /** One sentinel and one replica are Redis's, and both sentinels must agree. */
     @Test
     void aFamilyFailsOver() throws Exception {
         String encrypted = "tls-replication yes";

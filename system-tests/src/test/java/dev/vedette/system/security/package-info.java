@@ -1,4 +1,4 @@
-/** Tests that each security restriction refuses the forbidden case, on processes that the tests start. */
+/** Tests that each security restriction refuses the forbidden case, on nodes that the tests start. */
 @NullMarked
 package dev.vedette.system.security;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads on in a node's log. */
+/** Reads a node's log incrementally. */
 final class EventLog {
 
     private static final Pattern LINE = Pattern.compile(
@@ -20,7 +20,7 @@ final class EventLog {
         this.node = node;
     }
 
-    /** The lines that nobody has read yet, without their heads; of a sentinel those that tell an event. */
+    /** Returns the unread lines without their prefixes. For a sentinel, returns only events. */
     List<String> unread() throws IOException {
         List<String> all = node.log()
                 .lines()
@@ -33,7 +33,7 @@ final class EventLog {
         return all.subList(read, all.size());
     }
 
-    /** Says how many of them were read. */
+    /** Marks the given number of lines as read. */
     void advance(int lines) {
         read += lines;
     }

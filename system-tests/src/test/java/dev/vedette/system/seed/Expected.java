@@ -3,15 +3,15 @@ package dev.vedette.system.seed;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Lines as they are expected, in order; {@code ...} stands for any number of lines. */
+/** Expected lines, in order. {@code ...} matches any number of lines. */
 record Expected(List<ExpectedLine> wanted) {
 
     private static final String GAP = "...";
 
-    /** Some of the lines are still to come. */
+    /** Some expected lines have not appeared yet. */
     static final int NOT_YET = -1;
 
-    /** There is a line that ought not to be there. */
+    /** A line contradicts the expectation. */
     static final int IMPOSSIBLE = -2;
 
     Expected {
@@ -22,7 +22,7 @@ record Expected(List<ExpectedLine> wanted) {
         return new Expected(texts.stream().map(ExpectedLine::new).toList());
     }
 
-    /** How many of the lines it takes to find all that is expected, or why that cannot be said. */
+    /** Returns the number of lines that the match consumes, or one of the negative constants. */
     int used(List<String> lines, Names known) {
         int at = 0;
         boolean gap = false;
@@ -46,7 +46,7 @@ record Expected(List<ExpectedLine> wanted) {
         return gap ? lines.size() : at;
     }
 
-    /** Whether these are all the lines. */
+    /** Returns whether the lines match, with none left over. */
     boolean fits(List<String> lines, Names known) {
         return used(lines, known) == lines.size();
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A line as it is expected, with names for what differs from run to run. */
+/** An expected line, with named placeholders for values that differ between runs. */
 final class ExpectedLine {
 
     private static final String NAME = "[a-zA-Z]\\w*";
@@ -19,7 +19,7 @@ final class ExpectedLine {
             + "|(?<sum>" + TERM + "(?: [+-] " + TERM + ")+)"
             + ")>");
 
-    /** What must hold for the text at one place. */
+    /** The constraint on one placeholder. */
     private interface Condition {
         boolean holds(String text, Names names);
     }
@@ -85,7 +85,7 @@ final class ExpectedLine {
                 : (text, names) -> Long.parseLong(text) == names.sum(sum);
     }
 
-    /** Whether a line is so; names that come up for the first time get their meaning from it. */
+    /** Returns whether the line matches, and binds the names that appear for the first time. */
     boolean fits(String line, Names names) {
         Matcher matcher = shape.matcher(line);
         if (!matcher.matches()) {

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What the names in a transcript stand for in this run. */
+/** The values of a transcript's placeholders in this run. */
 final class Names {
 
     private final Map<String, String> values;
@@ -20,20 +20,20 @@ final class Names {
         this.unique = unique;
     }
 
-    /** A copy, to be tried and thrown away. */
+    /** Returns a copy for a tentative match. */
     Names copy() {
         return new Names(new HashMap<>(values), new HashSet<>(unique));
     }
 
-    /** Gives a number a name; takes it from what had it before. */
+    /** Binds a name to a number, replacing its earlier value. */
     void number(String name, String value) {
         values.put(name, value);
     }
 
     /**
-     * Gives a name to something that no other name may mean.
+     * Binds a name to a value that must be unique.
      *
-     * @return whether none does, and the name does not mean something else already
+     * @return false if another name has the value, or this name has another value
      */
     boolean only(String name, String value) {
         boolean isNew = !values.containsKey(name);
@@ -41,16 +41,16 @@ final class Names {
     }
 
     /**
-     * Gives a name to something.
+     * Binds a name to a value.
      *
-     * @return whether the name does not mean something else already
+     * @return false if the name already has another value
      */
     boolean is(String name, String value) {
         String before = values.putIfAbsent(name, value);
         return before == null || before.equals(value);
     }
 
-    /** What the name stands for. */
+    /** Returns the name's value. */
     String value(String name) {
         String value = values.get(name);
         if (value == null) {
@@ -59,7 +59,7 @@ final class Names {
         return value;
     }
 
-    /** The sum of numbers and names of numbers, each with its sign. */
+    /** Evaluates a sum of signed numbers and names. */
     long sum(String expression) {
         long sum = 0;
         long sign = 1;

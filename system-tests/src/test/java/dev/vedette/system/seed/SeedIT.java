@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Plays every transcript of the tutorial's families with nodes of either kind, and with both in one family. */
+/** Plays every tutorial transcript with Vedette, with Redis, and with both in one deployment. */
 @Execution(ExecutionMode.CONCURRENT)
 class SeedIT {
 

@@ -28,7 +28,7 @@ final class Stage implements AutoCloseable {
 
     private final Transcript transcript;
     private final Path folder;
-    /** Who makes the node that is the n-th of its kind. */
+    /** Selects the implementation of the n-th node of a kind. */
     private final BiFunction<Node.Kind, Integer, Maker> makers;
 
     private final Map<Integer, Node> nodes = new HashMap<>();
@@ -37,10 +37,10 @@ final class Stage implements AutoCloseable {
     private Names names = new Names();
 
     /**
-     * A stage for one run.
+     * Prepares one run.
      *
-     * @param folder empty; the nodes live in it
-     * @param makers who makes the n-th server, the n-th sentinel
+     * @param folder an empty directory for the nodes
+     * @param makers selects the implementation of the n-th server or sentinel
      */
     Stage(Transcript transcript, Path folder, BiFunction<Node.Kind, Integer, Maker> makers) {
         this.transcript = transcript;
@@ -48,7 +48,7 @@ final class Stage implements AutoCloseable {
         this.makers = makers;
     }
 
-    /** Plays it; fails at the first step that goes otherwise. */
+    /** Plays the transcript, and fails at the first mismatch. */
     void play() throws Exception {
         for (Step step : transcript.steps()) {
             try {
@@ -134,7 +134,7 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    /** What redis-cli would print; it connects again when the connection was closed in the meantime. */
+    /** Returns the lines that redis-cli would print. Reconnects if the connection has been closed. */
     private List<String> lines(Step.Command command) throws Exception {
         boolean isShutdown = word(command).equals("shutdown");
         boolean isOld = clients.containsKey(command.node());
@@ -212,7 +212,7 @@ final class Stage implements AutoCloseable {
         return new AssertionFailedError(where + ": expected\n" + wanted + "\nbut got\n" + got, wanted, got);
     }
 
-    /** The ends of all logs, for a failure's message. */
+    /** Returns the last lines of all logs, for a failure message. */
     private String tails() throws IOException {
         StringBuilder text = new StringBuilder();
         for (Node node : nodes.values()) {

@@ -57,7 +57,7 @@ final class Transcript {
         }
     }
 
-    /** All transcripts; each is to be read anew for each run. */
+    /** Returns all transcript files. Each must be read again for each run. */
     static Stream<Path> all() throws IOException, URISyntaxException {
         Path root = Path.of(Objects.requireNonNull(Transcript.class.getResource("/transcripts/seed"))
                 .toURI());
@@ -83,7 +83,7 @@ final class Transcript {
         return List.copyOf(ports.values());
     }
 
-    /** A text with the file's names of nodes in place of their ports. */
+    /** Replaces this run's ports in a text with those of the file. */
     String withNames(String text) {
         String named = text;
         for (Map.Entry<Integer, Integer> port : ports.entrySet()) {
@@ -183,12 +183,12 @@ final class Transcript {
         return new IllegalArgumentException(file.getFileName() + ":" + number + ": " + what);
     }
 
-    /** The file's name without its ending. */
+    /** Returns the file name without its extension. */
     static String name(Path file) {
         return file.getFileName().toString().replace(".txt", "");
     }
 
-    /** Where a step stands. */
+    /** Returns a step's file and line. */
     String place(Step step) {
         return file.getFileName() + ":" + step.line();
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What redis-sentinel's callers trust: paths, log lines, standard error, the rewritten file, signals, exit codes. */
+/** The process contract of redis-sentinel: paths, log lines, standard error, the rewritten file, signals, exit codes. */
 @Execution(ExecutionMode.CONCURRENT)
 class SentinelContractIT {
 

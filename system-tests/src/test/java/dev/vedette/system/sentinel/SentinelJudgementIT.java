@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three sentinels of ours judge real processes by more than their silence: a master that comes back without its data, a port
- * that refuses, a member that left. Silence alone would take them {@link #DOWN_AFTER_MILLIS}.
+ * Three sentinels detect failures without waiting for {@link #DOWN_AFTER_MILLIS}: a master that restarts empty, a refused
+ * connection, and a member that has left the Hazelcast cluster.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class SentinelJudgementIT {
@@ -136,7 +136,7 @@ class SentinelJudgementIT {
 
     // ------------------------------------------------------------------ tests
 
-    /** Redis's servers hold the data for as long as the master that came back delays their synchronization. */
+    /** The Redis replicas keep the data while the restarted master delays their sync. */
     @ParameterizedTest
     @EnumSource(Maker.class)
     void aMasterThatComesBackEmptyIsReplacedByAReplicaThatHoldsTheData(Maker maker) throws Exception {
@@ -209,7 +209,7 @@ class SentinelJudgementIT {
         String name = "judgement-" + ProcessHandle.current().pid();
         Path cluster = Checkout.clusterConfig(directory, name);
         start(Maker.VEDETTE, List.of(), List.of("loglevel verbose"), "--cluster-config", cluster.toString());
-        // Members that start at the same moment may found a cluster each, which become one after some seconds.
+        // Members that start together may form separate clusters, which merge after some seconds.
         for (Node sentinel : sentinels) {
             sentinel.awaitLog("Exchanging votes and announcements");
             sentinel.awaitLog("Members {size:6,");
@@ -218,7 +218,7 @@ class SentinelJudgementIT {
         for (Node sentinel : sentinels) {
             sentinel.awaitLog("The process of 127.0.0.1:" + first().port() + " has left the cluster");
         }
-        // It is a hint, and hints are off.
+        // A refused connection is only a hint, and hints are disabled.
         for (Node sentinel : sentinels) {
             assertEquals(
                     "OK",

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Our sentinels guard real redis-servers: alone, in a group, over Hazelcast, and beside real redis-sentinels. */
+/** Vedette's sentinels monitor real redis-servers: alone, in a group, over Hazelcast, and beside real redis-sentinels. */
 @Execution(ExecutionMode.CONCURRENT)
 class SentinelRedisIT {
 
     private static final String MASTER = "mymaster";
-    /** A master that has no time for so long is replaced, also when its test has not killed it yet. */
+    /** Long enough that a master which is short of CPU is not replaced before the test kills it. */
     private static final int DOWN_AFTER_MILLIS = 5000;
 
     @TempDir
@@ -91,7 +91,7 @@ class SentinelRedisIT {
         for (int i = 0; i < count; i++) {
             Node sentinel = start(program, "sentinel" + sentinels.size(), Ports.reserve(), watching(quorum), arguments);
             sentinels.add(sentinel);
-            // Looks oftener, so that the tests do not wait for INFO's ten seconds.
+            // Polls more often, so that the tests do not wait for the INFO period of ten seconds.
             assertEquals(
                     "OK",
                     TestClient.text(
@@ -107,7 +107,7 @@ class SentinelRedisIT {
                 """.formatted(MASTER, servers.getFirst().port(), quorum, DOWN_AFTER_MILLIS);
     }
 
-    // ------------------------------------------------------------------ what is to be so
+    // ------------------------------------------------------------------ checks
 
     private void awaitDiscovery() {
         String others = Integer.toString(sentinels.size() - 1);
@@ -127,7 +127,7 @@ class SentinelRedisIT {
                 .get(1));
     }
 
-    /** All sentinels name the same server, another one than the first; returns it. */
+    /** Waits until all sentinels report the same new master, and returns it. */
     private Node awaitNewMaster(Node former) {
         Set<Integer> named = Eventually.match(
                 "all sentinels name the same new master",
@@ -157,10 +157,10 @@ class SentinelRedisIT {
                 .forEach(server -> awaitFollowing(server, master));
     }
 
-    /** Kills the master without warning; every other server follows the new one, the old one too when it is back. */
+    /** Kills the master. All other servers must follow the new one, and so must the old master after its restart. */
     private void killTheMasterAndSeeItReplaced() throws IOException {
         Node old = servers.getFirst();
-        // WAIT is about what the same connection has written.
+        // WAIT covers only the writes of its own connection.
         try (TestClient client = new TestClient(old.port())) {
             assertEquals("OK", client.text("SET", "before", "kept"));
             String others = Integer.toString(servers.size() - 1);
@@ -264,7 +264,7 @@ class SentinelRedisIT {
         Node old = servers.getFirst();
         old.program().close();
         Node left = sentinels.getFirst();
-        // Two elections without a majority: it tries, it is not elected, and it says so.
+        // Without a majority, the sentinel loses two elections and logs that.
         left.program().awaitOutput("+try-failover master");
         left.program().awaitOutput("-failover-abort-not-elected master");
         assertEquals(old.port(), masterPortAt(left));
@@ -322,12 +322,12 @@ class SentinelRedisIT {
         startSentinels("redis-sentinel", 2, 2);
         startSentinels("vedette-sentinel", 1, 2);
         awaitDiscovery();
-        // Only ours is asked to, so ours leads; the real ones take its word.
+        // Only Vedette's sentinel gets the command, so it leads, and the Redis sentinels adopt its result.
         assertEquals("OK", TestClient.text(sentinels.get(2).port(), "SENTINEL", "FAILOVER", MASTER));
         awaitNewMaster(servers.getFirst());
     }
 
-    /** Names of fields, nodes and settings; what is measured differs from moment to moment. */
+    /** Compares field names, nodes and settings, but not measured values. */
     private void assertTheSameIsToldInTheSameWords() {
         Node real = sentinels.get(0);
         Node ours = sentinels.get(1);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Scripts that never end: other clients hear of them and can end them, wherever in Lua they are. */
+/** Endless scripts: other clients get BUSY and can kill them, wherever in Lua they loop. */
 @Execution(ExecutionMode.CONCURRENT)
 class EndlessScriptIT {
 
@@ -82,7 +82,7 @@ class EndlessScriptIT {
         }
     }
 
-    /** Redis does not end these. */
+    /** Redis cannot kill these. */
     @Test
     void othersCanEndWhatHandlesErrorsByLooping() throws Exception {
         try (Node node = start(Maker.VEDETTE);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Strings of many megabytes: answers are right whatever happens to the value meanwhile, and are no copies of it. */
+/** Strings of many megabytes. Replies do not copy the value, and stay correct if it changes meanwhile. */
 @Execution(ExecutionMode.CONCURRENT)
 class LargeValuesIT {
 

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One search for a service or class that is not there opens all jars, which slows the start and takes memory for good. */
+/** A single lookup of a missing service or class opens all jars, which slows the start and takes memory permanently. */
 class LeanStartIT {
 
     @Test
@@ -59,7 +59,7 @@ class LeanStartIT {
                 try {
                     names.add(String.valueOf(Files.readSymbolicLink(descriptor).getFileName()));
                 } catch (NoSuchFileException closed) {
-                    // A connection has just ended.
+                    // A connection has just been closed.
                 }
             }
         }

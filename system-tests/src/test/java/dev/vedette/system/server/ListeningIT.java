@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Where a server listens after CONFIG SET, ours as Redis's. */
+/** The addresses on which a server listens after CONFIG SET, compared with Redis. */
 class ListeningIT {
 
     @ParameterizedTest

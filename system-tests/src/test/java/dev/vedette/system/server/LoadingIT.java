@@ -14,19 +14,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Who asks a server that has just been started. */
+/** Clients that connect to a server that has just started. */
 @Execution(ExecutionMode.CONCURRENT)
 class LoadingIT {
 
     private static final int STARTS = 5;
-    /** One after the other is listened at. */
+    /** The addresses are bound one by one. */
     private static final String ADDRESSES =
             "bind 127.0.0.1 127.0.0.2 127.0.0.3 127.0.0.4 127.0.0.5 127.0.0.6 127.0.0.7";
 
     @TempDir
     Path directory;
 
-    /** A write would be answered, and lost with the data that the load replaces. */
+    /** A write would be acknowledged, and then discarded by the load. */
     @Test
     void nobodyFindsItBeforeItsDataIsThere() throws Exception {
         try (Node node = Node.server(Maker.VEDETTE, directory, ADDRESSES)) {
@@ -42,7 +42,7 @@ class LoadingIT {
         }
     }
 
-    /** Asks without a pause: the moment that matters is short. */
+    /** Polls without a pause, because the window is short. */
     private static String firstAnswer(Node node) throws IOException {
         long began = System.nanoTime();
         while (true) {

@@ -64,7 +64,7 @@ class MonitoringIT {
                 .toList();
     }
 
-    /** All metrics that an expression names; a dashboard or a file of rules holds many. */
+    /** Returns the metric names in the expressions of a dashboard or a rules file. */
     private static Set<String> named(String expressions) {
         Set<String> metrics = new TreeSet<>();
         METRIC.matcher(expressions).results().forEach(found -> metrics.add(found.group()));

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files with names that the locale of the process cannot spell: services and containers often have none. */
+/** File names that the process's locale cannot encode. Services and containers often have no locale. */
 class NamesInAnyLocaleIT {
 
     private static final Path ENV = Path.of("/usr/bin/env");
@@ -29,7 +29,7 @@ class NamesInAnyLocaleIT {
         return Checkout.bin("vedette-server").toString();
     }
 
-    /** Every file that a configuration names, in a folder with a UTF-8 name and in one with a Latin-1 name. */
+    /** Every file of a configuration, in one directory with a UTF-8 name and in one with a Latin-1 name. */
     @Test
     void aServerFindsAndMakesItsFiles() throws Exception {
         for (String name : List.of("B\u00c3\u00bcro", "B\u00fcro")) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What redis-server's callers trust: paths, log lines, standard error, signals, exit codes. */
+/** The process contract of redis-server: paths, log lines, standard error, signals, exit codes. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 class ServerContractIT {
@@ -32,7 +32,7 @@ class ServerContractIT {
     @TempDir
     Path directory;
 
-    /** Some seconds of work, of which the warm-up does little at a time. */
+    /** The warm-up is throttled, and takes some seconds of CPU time. */
     private static final Duration WARM_UP_LIMIT = Duration.ofMinutes(10);
 
     private final int port = Ports.reserve();

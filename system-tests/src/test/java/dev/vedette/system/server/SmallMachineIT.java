@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server on a machine of 512 MB, which clients and data try to fill: it goes on serving the others. */
+/** A server on a 512 MB machine keeps serving while other clients and their data try to exhaust its memory. */
 class SmallMachineIT {
 
     private static final int PATIENCE_MILLIS = 10_000;
@@ -65,7 +65,7 @@ class SmallMachineIT {
         }
     }
 
-    /** Sends until the server takes no more, or hangs up. */
+    /** Writes until the server stops reading or disconnects. */
     private void send(byte[] head, byte[] again, int times) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         greedy.add(socket);
@@ -77,12 +77,12 @@ class SmallMachineIT {
                     out.write(again);
                 }
             } catch (IOException refused) {
-                // Which is what the server may do.
+                // The server may disconnect this client.
             }
         });
     }
 
-    /** For as long as the greedy ones need to fill the heap many times. */
+    /** Long enough for the greedy clients to fill the heap many times. */
     private void othersAreServed() throws IOException {
         Awaitility.await()
                 .during(Duration.ofSeconds(4))

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What depends on the state of a socket, once without I/O threads and once with every socket on them. */
+/** Behaviour that depends on a socket's state, without I/O threads and with every socket on them. */
 class IoThreadsIT {
 
     @Nested

@@ -23,13 +23,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Sends random pipelines, cut at random bytes, and checks each reply against what order and atomicity demand. */
+/** Sends random pipelines, split at random bytes, and checks each reply for ordering and atomicity. */
 final class RandomClient {
 
     private static final String TRANSFER =
             "return {redis.call('decrby', KEYS[1], ARGV[1]), redis.call('incrby', KEYS[2], ARGV[1])}";
 
-    /** What all clients have seen. */
+    /** The state that all clients have observed. */
     static final class Ledger {
         final Set<Long> tickets = ConcurrentHashMap.newKeySet();
         final AtomicLong highestTicket = new AtomicLong();
