@@ -41,6 +41,7 @@
     <module>replication-verticle</module>
     <module>sentinel-verticle</module>
     <module>web-console</module>
+    <module>tools</module>
     <module>launcher</module>
     <module>embedding/vertx</module>
     <module>embedding/embedded</module>
@@ -109,6 +110,7 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
@@ -122,6 +124,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
+      <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>0.31.0</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>
       <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>7.9.0.RELEASE</version></dependency>

@@ -1,6 +1,6 @@
-import dev.vedette.launcher.cluster.ClusterFile;
-import dev.vedette.launcher.cluster.ClusterMember;
-import dev.vedette.launcher.cluster.Membership;
+import dev.vedette.launcher.membership.ClusterFile;
+import dev.vedette.launcher.membership.ClusterMember;
+import dev.vedette.launcher.membership.Membership;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.node.NodeVertx;

@@ -2,7 +2,7 @@ package dev.vedette.bench;
 
 import dev.vedette.commands.Args;
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.store.change.ChangeStream;
+import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.wire.resp.RespEncoder;
 import java.nio.charset.StandardCharsets;
 import org.openjdk.jmh.annotations.Benchmark;

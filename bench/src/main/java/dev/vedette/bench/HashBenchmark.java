@@ -1,6 +1,6 @@
 package dev.vedette.bench;
 
-import dev.vedette.store.keyspace.value.HashValue;
+import dev.vedette.store.type.hash.HashValue;
 import java.nio.charset.StandardCharsets;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;

@@ -1,6 +1,6 @@
 package dev.vedette.bench;
 
-import dev.vedette.store.keyspace.value.ListValue;
+import dev.vedette.store.type.list.ListValue;
 import java.nio.charset.StandardCharsets;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;

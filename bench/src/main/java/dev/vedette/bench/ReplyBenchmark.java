@@ -1,6 +1,6 @@
 package dev.vedette.bench;
 
-import dev.vedette.store.session.Replies;
+import dev.vedette.store.state.session.Replies;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Scope;

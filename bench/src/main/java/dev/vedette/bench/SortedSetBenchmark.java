@@ -1,6 +1,6 @@
 package dev.vedette.bench;
 
-import dev.vedette.store.keyspace.value.SortedSetValue;
+import dev.vedette.store.type.sortedset.SortedSetValue;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;

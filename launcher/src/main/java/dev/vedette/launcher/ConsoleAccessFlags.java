@@ -3,7 +3,7 @@ package dev.vedette.launcher;
 import dev.vedette.console.AccessOptions;
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.access.Account;
-import dev.vedette.console.access.Users;
+import dev.vedette.console.access.UsersFile;
 import dev.vedette.console.api.Role;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -60,7 +60,7 @@ final class ConsoleAccessFlags {
             throw new IllegalArgumentException("--set-user takes NAME:ROLE and needs a users file");
         }
         Account account = Account.create(parts[0], Role.of(parts[1]), readPassword());
-        new Users(file).put(account);
+        new UsersFile(file).put(account);
         return "Saved " + account + " in " + file;
     }
 

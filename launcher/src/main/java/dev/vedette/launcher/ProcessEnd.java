@@ -2,7 +2,7 @@ package dev.vedette.launcher;
 
 import dev.vedette.launcher.log.LogWriter;
 import dev.vedette.launcher.node.WarmUpDirectory;
-import dev.vedette.store.snapshot.UnfinishedFiles;
+import dev.vedette.store.persistence.snapshot.UnfinishedFiles;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -3,20 +3,20 @@ package dev.vedette.launcher;
 import static dev.vedette.launcher.ProcessEnd.exit;
 import static dev.vedette.launcher.ProcessEnd.standardError;
 
-import dev.vedette.launcher.cluster.ClusterFile;
-import dev.vedette.launcher.cluster.Membership;
 import dev.vedette.launcher.config.CommandLine;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.log.Syslog;
+import dev.vedette.launcher.membership.ClusterFile;
+import dev.vedette.launcher.membership.Membership;
 import dev.vedette.launcher.node.Banner;
 import dev.vedette.launcher.node.Daemon;
 import dev.vedette.launcher.node.MemoryWatch;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.SentinelNode;
 import dev.vedette.sentinel.config.ConfigFile;
-import dev.vedette.sentinel.config.ConfigReader;
 import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.syntax.BytePath;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -67,12 +67,12 @@ final class SentinelMain {
 
     private SentinelConfig read(Path file, CommandLine commandLine) {
         try {
-            switch (ConfigReader.read(
+            switch (SentinelConfigReader.read(
                     new ConfigFile(file).read(), commandLine.directives(log), BytePath.workingDirectory())) {
-                case ConfigReader.Outcome.Read read -> {
+                case SentinelConfigReader.Outcome.Read read -> {
                     return read.config();
                 }
-                case ConfigReader.Outcome.Refused refused ->
+                case SentinelConfigReader.Outcome.Refused refused ->
                     standardError(refused.error().message());
             }
         } catch (IOException e) {

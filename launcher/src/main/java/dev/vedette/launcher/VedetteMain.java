@@ -1,15 +1,15 @@
 package dev.vedette.launcher;
 
-import dev.vedette.launcher.backup.BackupCommand;
-import dev.vedette.launcher.backup.CheckCommand;
-import dev.vedette.launcher.backup.ConvertCommand;
 import dev.vedette.launcher.caches.CachesCommand;
-import dev.vedette.launcher.cli.CliCommand;
 import dev.vedette.launcher.config.RawArguments;
 import dev.vedette.launcher.family.DemoCommand;
 import dev.vedette.launcher.node.Version;
-import dev.vedette.launcher.shards.ClusterCommand;
-import dev.vedette.launcher.shards.RestoreCommand;
+import dev.vedette.tools.backup.BackupCommand;
+import dev.vedette.tools.backup.CheckCommand;
+import dev.vedette.tools.backup.ConvertCommand;
+import dev.vedette.tools.cli.CliCommand;
+import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.shards.RestoreCommand;
 import dev.vedette.wire.resp.RedisVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -41,7 +41,10 @@ public final class VedetteMain implements Runnable {
     /** Runs a subcommand and exits with its status. */
     public static void main(String[] arguments) {
         boolean cli = arguments.length > 0 && arguments[0].equals("cli");
-        ProcessEnd.exit(cli ? CliCommand.execute(arguments) : RawArguments.execute(new VedetteMain(), arguments));
+        ProcessEnd.exit(
+                cli
+                        ? CliCommand.execute(RawArguments.of(arguments))
+                        : RawArguments.execute(new VedetteMain(), arguments));
     }
 
     @Override

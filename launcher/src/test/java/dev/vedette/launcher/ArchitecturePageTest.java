@@ -23,18 +23,35 @@ import javax.xml.xpath.XPathNodes;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 
-/** Keeps the diagrams of the architecture page equal to the poms and the sources. */
+/** Keeps the tables and diagrams of the architecture pages equal to the poms and the sources. */
 class ArchitecturePageTest {
 
     private static final Path ROOT = Checkout.file("");
-    private static final Path PAGE = ROOT.resolve("docs/internals/architecture.md");
+    private static final Path PAGES = ROOT.resolve("docs/internals");
+
+    private static final String FIRST_COLUMN = "(?m)^\\| `([^`]+)` \\|";
 
     /** Modules that are not part of the product. The page lists them in its table only. */
     private static final Set<String> TOOLS = Set.of("libraries/testkit", "system-tests", "bench");
 
     @Test
+    void theOverviewListsTheTreeAndTheStoresPackages() throws Exception {
+        Set<String> directories = new TreeSet<>();
+        modules().forEach(module -> directories.add(module.replaceFirst("/.*", "")));
+        assertEquals(directories, new TreeSet<>(matches(FIRST_COLUMN, section("architecture.md", "The tree"))));
+        try (Stream<Path> entries = Files.list(ROOT.resolve("store-verticle/src/main/java/dev/vedette/store"))) {
+            assertEquals(
+                    entries.filter(Files::isDirectory)
+                            .map(path -> String.valueOf(path.getFileName()))
+                            .collect(Collectors.toCollection(TreeSet::new)),
+                    new TreeSet<>(matches(FIRST_COLUMN, section("architecture.md", "The store"))));
+        }
+    }
+
+    @Test
     void theTableListsEveryModule() throws Exception {
-        assertEquals(new TreeSet<>(modules()), new TreeSet<>(matches("(?m)^\\| `([^`]+)` \\|", section("Modules"))));
+        assertEquals(
+                new TreeSet<>(modules()), new TreeSet<>(matches(FIRST_COLUMN, section("modules.md", "Dependencies"))));
     }
 
     @Test
@@ -45,7 +62,7 @@ class ArchitecturePageTest {
                 .filter(target -> used.stream().noneMatch(other -> reaches(uses, other, target)))
                 .forEach(target -> expected.add(module + " --> " + target)));
         Set<String> drawn = new TreeSet<>();
-        for (String line : matches("(?m)^ *(\\S+ --> .*)$", section("Modules"))) {
+        for (String line : matches("(?m)^ *(\\S+ --> .*)$", section("modules.md", "Dependencies"))) {
             String[] ends = line.split(" --> ");
             Stream.of(ends[1].split(" & ")).forEach(target -> drawn.add(ends[0] + " --> " + target));
         }
@@ -62,7 +79,8 @@ class ArchitecturePageTest {
             }
         }
         List<String> named = matches(
-                "(?m)(?:^ +|[>|&] )([A-Z]\\w+)", section("The path of a write").split("```")[1]);
+                "(?m)(?:^ +|[>|&] )([A-Z]\\w+)",
+                section("write-path.md", "From the socket to the replicas").split("```")[1]);
         assertTrue(named.contains("Dispatcher"), named.toString());
         named.forEach(name -> assertTrue(files.contains(name + ".java"), name + " does not exist"));
     }
@@ -110,8 +128,8 @@ class ArchitecturePageTest {
         return texts;
     }
 
-    private static String section(String heading) throws IOException {
-        return matches("(?s)\n## " + heading + "\n(.*?)\n## ", Files.readString(PAGE))
+    private static String section(String page, String heading) throws IOException {
+        return matches("(?s)\n## " + heading + "\n(.*?)(?:\n## |\\z)", Files.readString(PAGES.resolve(page)))
                 .getFirst();
     }
 

@@ -20,6 +20,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.vedette.syntax.Decimals;
+import dev.vedette.wire.resp.HashSlot;
 import io.vertx.core.Deployable;
 import java.util.List;
 
@@ -33,12 +34,13 @@ class DirectionsTest {
     private static final String CONSOLE = "dev.vedette.console..";
     private static final String LIBRARIES = "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl]..";
     private static final String LAUNCHER = "dev.vedette.launcher..";
+    private static final String TOOLS = "dev.vedette.tools..";
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
 
     /** Without classes every rule holds. */
     @ArchTest
     static void allModulesAreLookedAt(JavaClasses classes) {
-        for (String part : List.of(STORE, REPLICATION, SENTINEL, CONSOLE, LIBRARIES, LAUNCHER, DECIDE)) {
+        for (String part : List.of(STORE, REPLICATION, SENTINEL, CONSOLE, LIBRARIES, TOOLS, LAUNCHER, DECIDE)) {
             assertTrue(classes.that(resideInAPackage(part)).size() > 5, part);
         }
     }
@@ -57,7 +59,7 @@ class DirectionsTest {
             .resideInAPackage(LIBRARIES)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(STORE, REPLICATION, SENTINEL, CONSOLE, LAUNCHER);
+            .resideInAnyPackage(STORE, REPLICATION, SENTINEL, CONSOLE, TOOLS, LAUNCHER);
 
     @ArchTest
     static final ArchRule librariesContainNoVerticle =
@@ -70,6 +72,14 @@ class DirectionsTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage(LAUNCHER);
+
+    @ArchTest
+    static final ArchRule toolsAreClients = noClasses()
+            .that()
+            .resideInAPackage(TOOLS)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(STORE, REPLICATION, SENTINEL, CONSOLE, "dev.vedette.[bus|controller|consensus]..");
 
     @ArchTest
     static final ArchRule onlyMembersAndSentinelsKnowHazelcast = noClasses()
@@ -87,7 +97,7 @@ class DirectionsTest {
             .resideInAPackage("dev.vedette.store.keyspace..")
             .should()
             .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("io.vertx..", "io.netty..", LIBRARIES)
-                    .and(DescribedPredicate.not(JavaClass.Predicates.type(Decimals.class))));
+                    .and(DescribedPredicate.not(JavaClass.Predicates.belongToAnyOf(Decimals.class, HashSlot.class))));
 
     // ------------------------------------------------------------------ inside the others
 
@@ -201,7 +211,7 @@ class DirectionsTest {
     @ArchTest
     static final ArchRule nodesDoNotUseTheConsole = noClasses()
             .that()
-            .resideInAnyPackage("dev.vedette.launcher.node..", "dev.vedette.launcher.cluster..")
+            .resideInAnyPackage("dev.vedette.launcher.node..", "dev.vedette.launcher.membership..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(CONSOLE)

@@ -1,5 +1,8 @@
 package dev.vedette.launcher;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -18,41 +21,61 @@ class StoreLayersTest {
 
     /** From top to bottom. A package may use those after it. The root package is above all of them. */
     private static final List<String> LAYERS = List.of(
-            "migration",
-            "sync",
-            "load",
             "connection",
             "family",
-            "cluster",
-            "control",
-            "role",
+            "load",
+            "sharding",
+            "replication",
+            "persistence",
+            "type",
             "command",
-            "memory",
-            "dataset",
-            "client",
-            "stats",
-            "instance",
-            "appendonly",
-            "snapshot",
-            "gate",
-            "change",
-            "session",
-            "keyspace");
+            "state",
+            "keyspace",
+            "platform",
+            "config");
+
+    /** The subpackages of {@code state}, from top to bottom. */
+    private static final List<String> STATE_LAYERS =
+            List.of("memory", "dataset", "client", "stats", "instance", "disk", "gate", "change", "session");
 
     @ArchTest
     static void noPackageUsesAHigherLayer(JavaClasses classes) {
-        for (int i = 1; i < LAYERS.size(); i++) {
+        check(STORE, LAYERS, classes);
+        check(STORE + ".state", STATE_LAYERS, classes);
+        check(STORE + ".replication", List.of("sync", "control", "role"), classes);
+        check(STORE + ".persistence", List.of("aof", "snapshot"), classes);
+    }
+
+    private static void check(String parent, List<String> layers, JavaClasses classes) {
+        List<String> packages =
+                layers.stream().map(name -> parent + "." + name + "..").toList();
+        classes()
+                .that()
+                .resideInAPackage(parent + ".*..")
+                .should()
+                .resideInAnyPackage(packages.toArray(String[]::new))
+                .because("a new package needs a position among the layers")
+                .check(classes);
+        for (int i = 1; i < packages.size(); i++) {
             noClasses()
                     .that()
-                    .resideInAPackage(STORE + "." + LAYERS.get(i) + "..")
+                    .resideInAPackage(packages.get(i))
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage(LAYERS.subList(0, i).stream()
-                            .map(name -> STORE + "." + name + "..")
-                            .toArray(String[]::new))
+                    .resideInAnyPackage(packages.subList(0, i).toArray(String[]::new))
                     .check(classes);
         }
     }
+
+    /** The exceptions are SORT, DEBUG OBJECT, and RESTORE of a hash with field TTLs. */
+    @ArchTest
+    static final ArchRule dataTypesAreUsedThroughTheirInterface = noClasses()
+            .that()
+            .resideOutsideOfPackage(STORE + ".type..")
+            .and()
+            .haveNameNotMatching(".*\\.(Sort\\w+|DebugCommands|DumpCommands|EntryPayloads)(\\$.*)?")
+            .should()
+            .dependOnClassesThat(resideInAPackage(STORE + ".type.*..").and(not(resideInAPackage(STORE + ".type.spi"))));
 
     @ArchTest
     static final ArchRule noPackageUsesTheRoot = noClasses()

@@ -2,9 +2,9 @@ package dev.vedette.replication;
 
 import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.ToReplication;
-import dev.vedette.replication.backlog.History;
+import dev.vedette.replication.backlog.ReplicationHistory;
 import dev.vedette.replication.bus.StoreClient;
-import dev.vedette.replication.bus.Traffic;
+import dev.vedette.replication.bus.TrafficCounter;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.replication.primary.Primary;
 import dev.vedette.replication.replica.Follower;
@@ -32,7 +32,7 @@ public final class ReplicationVerticle extends VerticleBase {
     private final System.Logger log;
 
     private @Nullable MessageConsumer<ToReplication> consumer;
-    private @Nullable History history;
+    private @Nullable ReplicationHistory history;
     private @Nullable Primary primary;
     private @Nullable Follower follower;
     private long term;
@@ -54,8 +54,8 @@ public final class ReplicationVerticle extends VerticleBase {
     public Future<?> start() {
         LocalCodec.register(vertx.eventBus());
         StoreClient store = new StoreClient(vertx.eventBus(), node.store());
-        History newHistory = new History(initialConfig.backlogSizeBytes());
-        Traffic traffic = new Traffic(store);
+        ReplicationHistory newHistory = new ReplicationHistory(initialConfig.backlogSizeBytes());
+        TrafficCounter traffic = new TrafficCounter(store);
         NodeServices services =
                 new NodeServices(vertx, context, store, traffic, newHistory, log, System::currentTimeMillis);
         Primary newPrimary = Primary.create(services, initialConfig);
@@ -66,7 +66,7 @@ public final class ReplicationVerticle extends VerticleBase {
         consumer = vertx.eventBus()
                 .localConsumer(
                         node.replication(), message -> take(newHistory, newPrimary, newFollower, message.body()));
-        vertx.setPeriodic(Traffic.REPORT_MILLIS, id -> traffic.report());
+        vertx.setPeriodic(TrafficCounter.REPORT_MILLIS, id -> traffic.report());
         vertx.setPeriodic(TICK_MILLIS, id -> {
             newPrimary.tick();
             newFollower.tick();
@@ -74,7 +74,7 @@ public final class ReplicationVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    private void take(History history, Primary primary, Follower follower, ToReplication record) {
+    private void take(ReplicationHistory history, Primary primary, Follower follower, ToReplication record) {
         switch (record) {
             case ToReplication.ChangeBatch batch -> primary.grown(history.append(batch));
             case ToReplication.IdentityChanged change -> {

@@ -1,7 +1,7 @@
 package dev.vedette.sentinel;
 
 import com.hazelcast.core.HazelcastInstance;
-import dev.vedette.bus.cluster.NodeName;
+import dev.vedette.bus.remote.NodeName;
 import dev.vedette.sentinel.act.Cluster;
 import dev.vedette.sentinel.act.Reports;
 import dev.vedette.sentinel.decide.Effect;

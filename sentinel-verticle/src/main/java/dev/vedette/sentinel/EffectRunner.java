@@ -1,8 +1,8 @@
 package dev.vedette.sentinel;
 
 import dev.vedette.sentinel.act.NodeCommands;
+import dev.vedette.sentinel.act.NotificationScripts;
 import dev.vedette.sentinel.act.Reports;
-import dev.vedette.sentinel.act.Scripts;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Effect;
 import dev.vedette.sentinel.decide.Event;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Executes effects immediately, except {@link Effect.Persist}, which {@link StateFile} handles. */
+/** Executes effects immediately, except {@link Effect.Persist}, which {@link ConfigStateFile} handles. */
 final class EffectRunner {
 
     /** Exit status after SENTINEL SIMULATE-FAILURE, as in Redis. */
@@ -29,7 +29,7 @@ final class EffectRunner {
     private final Decider decider;
     private final Links links;
     private final NodeCommands nodeCommands;
-    private final Scripts scripts;
+    private final NotificationScripts scripts;
     private final Reports reports;
     private final ClusterParticipant participant;
     private final QuorumGroups quorum;
@@ -41,7 +41,7 @@ final class EffectRunner {
             RuntimeState runtime,
             Decider decider,
             Links links,
-            Scripts scripts,
+            NotificationScripts scripts,
             Reports reports,
             ClusterParticipant participant,
             QuorumGroups quorum,

@@ -2,7 +2,7 @@ package dev.vedette.sentinel;
 
 import dev.vedette.sentinel.decide.LinkId;
 import dev.vedette.sentinel.decide.Master;
-import dev.vedette.sentinel.decide.Settings;
+import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.sentinel.observe.Credentials;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks up credentials and renamed commands for each link in the current settings. */
 record LinkCredentials(RuntimeState runtime) implements Credentials {
 
-    private @Nullable Settings settingsOf(LinkId link) {
+    private @Nullable MasterSettings settingsOf(LinkId link) {
         if (!(link instanceof LinkId.ToNode node)) {
             return null;
         }
@@ -28,7 +28,7 @@ record LinkCredentials(RuntimeState runtime) implements Credentials {
                     : Optional.of(
                             new LogIn(Optional.ofNullable(runtime.settings().sentinelUser()), password));
         }
-        @Nullable Settings its = settingsOf(link);
+        @Nullable MasterSettings its = settingsOf(link);
         @Nullable String password = its == null ? null : its.authPass();
         return its == null || password == null
                 ? Optional.empty()
@@ -37,7 +37,7 @@ record LinkCredentials(RuntimeState runtime) implements Credentials {
 
     @Override
     public String name(LinkId link, String command) {
-        @Nullable Settings its = settingsOf(link);
+        @Nullable MasterSettings its = settingsOf(link);
         if (its != null) {
             for (Map.Entry<String, String> renamed : its.renamedCommands().entrySet()) {
                 if (renamed.getKey().equalsIgnoreCase(command)) {

@@ -3,8 +3,8 @@ package dev.vedette.sentinel;
 import com.hazelcast.core.HazelcastInstance;
 import dev.vedette.config.AdjustableLog;
 import dev.vedette.sentinel.act.EffectQueue;
+import dev.vedette.sentinel.act.NotificationScripts;
 import dev.vedette.sentinel.act.Reports;
-import dev.vedette.sentinel.act.Scripts;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
@@ -31,9 +31,9 @@ final class RunningSentinel {
     private final HostResolver hosts;
     private final Links links;
     private final QuorumGroups quorum;
-    private final Scripts scripts;
+    private final NotificationScripts scripts;
     private final SentinelServer server;
-    private final StateFile file;
+    private final ConfigStateFile file;
     private final ClusterParticipant participant;
     private final EffectRunner effects;
     private final EffectQueue effectQueue;
@@ -72,11 +72,11 @@ final class RunningSentinel {
                 log));
         links.onInfo(quorum::infoReceived);
         decider.afterStep(quorum::stateChanged);
-        scripts = new Scripts(
+        scripts = new NotificationScripts(
                 vertx,
                 options.config().directory(),
                 known::nowMs,
-                () -> new Scripts.Timers(
+                () -> new NotificationScripts.Timers(
                         known.rules().scriptMaxRuntimeMs(), known.rules().scriptRetryDelayMs()),
                 reports::script);
         SentinelServer clients = new SentinelServer(
@@ -88,7 +88,7 @@ final class RunningSentinel {
                 encryption,
                 log);
         server = clients;
-        file = new StateFile(vertx, options.configFile(), known, clients.acl()::describeForRewrite, decider, log);
+        file = new ConfigStateFile(vertx, options.configFile(), known, clients.acl()::describeForRewrite, decider, log);
         participant = new ClusterParticipant(vertx, known, decider, clients, quorum, log);
         reports.to((level, type, text) -> clients.publish(type, text));
         reports.to(participant);

@@ -1,6 +1,6 @@
 package dev.vedette.sentinel;
 
-import dev.vedette.sentinel.act.Scripts;
+import dev.vedette.sentinel.act.NotificationScripts;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Address;
@@ -29,7 +29,7 @@ record ServerView(
         Decider decider,
         Links links,
         HostResolver hosts,
-        Scripts runningScripts,
+        NotificationScripts runningScripts,
         QuorumGroups quorum,
         IntConsumer end)
         implements SentinelAccess {

@@ -3,9 +3,9 @@ package dev.vedette.sentinel;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.config.SentinelSettings.Master;
 import dev.vedette.sentinel.decide.Address;
+import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Rules;
-import dev.vedette.sentinel.decide.Settings;
 import dev.vedette.sentinel.observe.HostResolver;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class StateMapping {
         return Future.all(all)
                 .map(done -> new Persisted.Entry(
                         master.name(),
-                        new Settings(
+                        new MasterSettings(
                                 master.quorum(),
                                 master.downAfterMillis(),
                                 master.failoverTimeoutMillis(),
@@ -75,7 +75,7 @@ final class StateMapping {
     }
 
     private static Master toSettings(Persisted.Entry entry, Rules rules) {
-        Settings settings = entry.settings();
+        MasterSettings settings = entry.settings();
         return new Master(
                 entry.name(),
                 entry.address().shown(rules),

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.sentinel.config.ConfigReader;
 import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;
 import io.vertx.core.Vertx;
@@ -41,7 +41,7 @@ class PeerFilesIT {
         String text = "port " + port + "\n" + Files.readString(PEERS.resolve(peer + ".conf"));
         Path file = Files.writeString(directory.resolve("sentinel.conf"), text);
         SentinelConfig config = assertInstanceOf(
-                        ConfigReader.Outcome.Read.class, ConfigReader.read(text, "", directory))
+                        SentinelConfigReader.Outcome.Read.class, SentinelConfigReader.read(text, "", directory))
                 .config();
         SentinelOptions options = new SentinelOptions(config, file, "sentinel", "test", () -> {}, status -> {});
         vertx.deployVerticle(new SentinelVerticle(options, System.getLogger("test")))

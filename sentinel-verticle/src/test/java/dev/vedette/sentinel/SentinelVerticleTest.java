@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.sentinel.config.ConfigReader;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;
 import io.vertx.core.Future;
@@ -48,8 +48,8 @@ class SentinelVerticleTest {
         int port = Ports.reserve();
         String lines = "port " + port + "\nbind 127.0.0.1\n";
         Path file = Files.writeString(directory.resolve("sentinel.conf"), lines);
-        ConfigReader.Outcome.Read read =
-                assertInstanceOf(ConfigReader.Outcome.Read.class, ConfigReader.read(lines, "", directory));
+        SentinelConfigReader.Outcome.Read read = assertInstanceOf(
+                SentinelConfigReader.Outcome.Read.class, SentinelConfigReader.read(lines, "", directory));
         CountDownLatch listening = new CountDownLatch(1);
         CountDownLatch diskIsHeld = new CountDownLatch(1);
         CountDownLatch diskWorks = new CountDownLatch(1);

@@ -1,7 +1,7 @@
 package dev.vedette.store;
 
-import dev.vedette.store.heap.CompactionPolicy;
 import dev.vedette.store.keyspace.ExpiryMode;
+import dev.vedette.store.platform.heap.CompactionPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,12 +1,12 @@
 package dev.vedette.store;
 
 import dev.vedette.bus.local.ToReplication;
-import dev.vedette.store.cluster.ControlPlane;
-import dev.vedette.store.cluster.MessageLinks;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.connection.PeerLink;
 import dev.vedette.store.family.persistence.ShutdownPort;
-import dev.vedette.store.instance.Timers;
+import dev.vedette.store.sharding.ControlPlane;
+import dev.vedette.store.sharding.MessageLinks;
+import dev.vedette.store.sharding.migration.PeerLink;
+import dev.vedette.store.state.instance.Timers;
 import dev.vedette.wire.tls.Encryption;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;

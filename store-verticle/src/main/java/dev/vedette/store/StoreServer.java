@@ -1,13 +1,10 @@
 package dev.vedette.store;
 
+import dev.vedette.acl.AclCommands;
+import dev.vedette.commands.CommandCommands;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.controller.agent.ControlAgent;
-import dev.vedette.store.appendonly.AppendOnlyFile;
-import dev.vedette.store.change.ChangeStream;
-import dev.vedette.store.change.ReplicationState;
-import dev.vedette.store.client.ClientState;
-import dev.vedette.store.cluster.ClusterMode;
-import dev.vedette.store.collation.ServerCollation;
+import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.CommandRecorder;
 import dev.vedette.store.command.Dispatcher;
@@ -18,43 +15,76 @@ import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.connection.MasterConnection;
-import dev.vedette.store.control.ControlledStore;
-import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.family.connection.ClientCommands;
+import dev.vedette.store.family.connection.ConnectionCommands;
+import dev.vedette.store.family.connection.ModuleCommands;
+import dev.vedette.store.family.control.ControlCommands;
+import dev.vedette.store.family.key.DumpCommands;
+import dev.vedette.store.family.key.ExpiryCommands;
+import dev.vedette.store.family.key.KeyCommands;
+import dev.vedette.store.family.key.MigrateCommand;
+import dev.vedette.store.family.key.ScanCommands;
+import dev.vedette.store.family.key.SortCommands;
+import dev.vedette.store.family.persistence.PersistenceCommands;
 import dev.vedette.store.family.persistence.Reload;
 import dev.vedette.store.family.persistence.Shutdown;
+import dev.vedette.store.family.pubsub.PubSubCommands;
+import dev.vedette.store.family.replication.ReplicationCommands;
+import dev.vedette.store.family.scripting.FunctionCommands;
+import dev.vedette.store.family.scripting.ScriptCommands;
 import dev.vedette.store.family.scripting.Scripting;
-import dev.vedette.store.instance.Clock;
-import dev.vedette.store.instance.Endpoints;
-import dev.vedette.store.instance.Instance;
+import dev.vedette.store.family.server.CommandLogCommands;
+import dev.vedette.store.family.server.ConfigCommands;
+import dev.vedette.store.family.server.DebugCommands;
+import dev.vedette.store.family.server.HotKeysCommands;
+import dev.vedette.store.family.server.InfoCommands;
+import dev.vedette.store.family.server.LatencyCommands;
+import dev.vedette.store.family.server.MemoryCommands;
+import dev.vedette.store.family.server.MonitorCommands;
+import dev.vedette.store.family.server.ServerCommands;
+import dev.vedette.store.family.sharding.ClusterCommands;
+import dev.vedette.store.family.transaction.TransactionCommands;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.keyspace.value.EmptyValues;
 import dev.vedette.store.load.DatasetLoader;
-import dev.vedette.store.memory.Eviction;
-import dev.vedette.store.memory.MemoryState;
-import dev.vedette.store.migration.MigrationHost;
-import dev.vedette.store.migration.SlotMigrations;
-import dev.vedette.store.role.Failover;
-import dev.vedette.store.role.ProcessPauseGuard;
-import dev.vedette.store.role.ReplicaLocalExpiry;
-import dev.vedette.store.role.ReplicasFirst;
-import dev.vedette.store.role.ReplicationOutbox;
-import dev.vedette.store.role.ReplicationReports;
-import dev.vedette.store.role.ReplicationSettingsFeed;
-import dev.vedette.store.role.Roles;
-import dev.vedette.store.snapshot.DumpLoader;
-import dev.vedette.store.snapshot.ReplicationPoint;
-import dev.vedette.store.snapshot.Saving;
-import dev.vedette.store.snapshot.SnapshotEnvironment;
-import dev.vedette.store.snapshot.Snapshots;
-import dev.vedette.store.stats.CommandLogs;
-import dev.vedette.store.stats.LatencyMonitor;
-import dev.vedette.store.stats.ServerStats;
-import dev.vedette.store.sync.FullSync;
-import dev.vedette.store.sync.ReplicationInbox;
+import dev.vedette.store.persistence.aof.AppendOnlyFile;
+import dev.vedette.store.persistence.snapshot.DumpLoader;
+import dev.vedette.store.persistence.snapshot.ReplicationPoint;
+import dev.vedette.store.persistence.snapshot.Saving;
+import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
+import dev.vedette.store.persistence.snapshot.Snapshots;
+import dev.vedette.store.platform.collation.ServerCollation;
+import dev.vedette.store.replication.control.ControlledStore;
+import dev.vedette.store.replication.role.PlannedFailover;
+import dev.vedette.store.replication.role.ProcessPauseGuard;
+import dev.vedette.store.replication.role.ReplicaLocalExpiry;
+import dev.vedette.store.replication.role.ReplicasFirst;
+import dev.vedette.store.replication.role.ReplicationOutbox;
+import dev.vedette.store.replication.role.ReplicationReports;
+import dev.vedette.store.replication.role.ReplicationSettingsFeed;
+import dev.vedette.store.replication.role.Roles;
+import dev.vedette.store.replication.sync.DatasetReplacement;
+import dev.vedette.store.replication.sync.MasterConnection;
+import dev.vedette.store.replication.sync.ReplicationInbox;
+import dev.vedette.store.sharding.ClusterMode;
+import dev.vedette.store.sharding.migration.MigrationCommands;
+import dev.vedette.store.sharding.migration.MigrationHost;
+import dev.vedette.store.sharding.migration.SlotMigrations;
+import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Endpoints;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.memory.Eviction;
+import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.stats.CommandLogs;
+import dev.vedette.store.state.stats.LatencyMonitor;
+import dev.vedette.store.state.stats.ServerStats;
+import dev.vedette.store.type.DataTypes;
 import io.vertx.core.Context;
-import java.lang.invoke.MethodHandles;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -121,9 +151,10 @@ public final class StoreServer {
         if (config.getBool("cluster-enabled")) {
             config.assign("databases", "1");
         }
-        Keyspace keyspace = EmptyValues.keyspace(config.getBool("cluster-enabled"), config.getInt("databases"));
+        Keyspace keyspace = DataTypes.newKeyspace(config.getBool("cluster-enabled"), config.getInt("databases"));
         ChangeStream changes = new ChangeStream(environment::changed);
-        Clock clock = new Clock(keyspace, environment::nowMillis, environment::dataClockOffsetMillis, environment);
+        ServerClock clock =
+                new ServerClock(keyspace, environment::nowMillis, environment::dataClockOffsetMillis, environment);
         instance = new Instance(config, log, clock, ReplicationState.newReplid());
         instance.settings.follow(keyspace);
         commandLogs = CommandLogs.of(config);
@@ -188,7 +219,7 @@ public final class StoreServer {
                 pauseGuard,
                 fromMaster,
                 environment::roleChanged);
-        Failover failover = new Failover(instance, dataset, clients.pauses, roles);
+        PlannedFailover failover = new PlannedFailover(instance, dataset, clients.pauses, roles);
         ReplicationReports replicationReports = new ReplicationReports(
                 instance.log, dataset, clients.registry, stats, dispatcher, records, roles, failover, pauseGuard);
         dataset.appendOnly.progress.onProgress(replicationReports::saved);
@@ -277,35 +308,11 @@ public final class StoreServer {
                         saving,
                         snapshotEnvironment,
                         environment.peerLinks()));
-        commands.add(Families.of(
-                instance,
-                dataset,
-                clients,
-                memory.usage,
-                stats,
-                commandLogs,
-                latency,
-                commands,
-                otherServers,
-                facts,
-                endpoints,
-                ServerCollation.of(config, environment.locale()),
-                users,
-                configSaver,
-                scripting,
-                saving,
-                appendOnly,
-                datasetLoader,
-                snapshots,
-                new Reload(instance, dataset, clients.pauses, saving, loader, scripting),
-                shutdown,
-                roles,
-                failover,
-                records,
-                control,
-                cluster,
-                migrations,
-                environment::aside));
+        commands.add(DataTypes.commands());
+        commands.add(keyFamilies(otherServers, ServerCollation.of(config, environment.locale())));
+        commands.add(clientFamilies());
+        commands.add(serverFamilies(facts, otherServers, configSaver, environment::aside));
+        commands.add(replicationFamilies(failover));
         for (ConfigLine line : config.renameLines()) {
             String refusal = commands.rename(line.words().get(1), line.words().get(2));
             if (refusal != null) {
@@ -313,6 +320,87 @@ public final class StoreServer {
             }
         }
         users.load(dispatcher);
+    }
+
+    /** Returns the commands that work on keys of any type. */
+    private List<List<Command>> keyFamilies(OtherServers otherServers, ServerCollation collation) {
+        return List.of(
+                KeyCommands.FAMILY,
+                ExpiryCommands.FAMILY,
+                ScanCommands.FAMILY,
+                new SortCommands(collation).family(),
+                new DumpCommands(instance, dataset.persistence).family(),
+                new MigrateCommand(instance, dataset, clients.migrations, otherServers).family());
+    }
+
+    /** Returns the commands for connections, modules, pub/sub, transactions, scripts and users. */
+    private List<List<Command>> clientFamilies() {
+        return List.of(
+                new ConnectionCommands(instance.config, clients, users).family(),
+                ModuleCommands.FAMILY,
+                new ClientCommands(clients, users).family(),
+                new PubSubCommands(clients.pubSub, cluster == null ? null : cluster.relay).family(),
+                new TransactionCommands(dataset.appendOnly, clients.watches).family(),
+                new ScriptCommands(scripting).family(),
+                new FunctionCommands(instance.config, dataset.persistence, scripting).family(),
+                List.of(users.command(new AclCommands(users.acl()).command())));
+    }
+
+    /** Returns the commands that administer, inspect and save this server. */
+    private List<List<Command>> serverFamilies(
+            NodeFacts facts, OtherServers otherServers, ConfigSaver configSaver, Executor aside) {
+        Reload reload = new Reload(instance, dataset, clients.pauses, saving, loader, scripting);
+        return List.of(
+                new ServerCommands(dataset, clients, this::flushedAll).family(),
+                new ConfigCommands(instance, dataset, endpoints, users, configSaver).family(),
+                new InfoCommands(
+                                instance,
+                                dataset,
+                                clients,
+                                memory.usage,
+                                stats,
+                                commandLogs,
+                                commands,
+                                otherServers,
+                                facts,
+                                endpoints,
+                                roles,
+                                scripting,
+                                shutdown)
+                        .family(),
+                List.of(Command.of(new CommandCommands(commands).command(), Call::session)),
+                new DebugCommands(
+                                instance,
+                                dataset,
+                                clients.watches,
+                                reload,
+                                datasetLoader::reloadAof,
+                                appendOnly,
+                                shutdown,
+                                scripting,
+                                configSaver,
+                                outbox)
+                        .family(),
+                new CommandLogCommands(commandLogs).family(),
+                new HotKeysCommands(instance.clock, stats).family(),
+                new LatencyCommands(instance.settings, latency).family(),
+                new MemoryCommands(instance.config, dataset, clients.registry, memory.usage, scripting, aside).family(),
+                new MonitorCommands(clients.monitors).family(),
+                new PersistenceCommands(dataset.persistence, saving, appendOnly, shutdown, scripting).family());
+    }
+
+    /** Returns the commands for replication, quorum mode and cluster mode. */
+    private List<List<Command>> replicationFamilies(PlannedFailover failover) {
+        return List.of(
+                new ReplicationCommands(instance, dataset, roles, failover, outbox, users, control).family(),
+                new ControlCommands(control).family(),
+                new ClusterCommands(cluster, dataset).family(MigrationCommands.subcommands(migrations)));
+    }
+
+    /** Called after FLUSHALL. If save points are set, the RDB file is emptied too. */
+    private void flushedAll() {
+        snapshots.afterFlushAll();
+        saving.afterFlushAll();
     }
 
     private void logRewriteFailure(@Nullable String reason) {
@@ -327,7 +415,7 @@ public final class StoreServer {
      * @param onGarbage called when a full sync has dropped the dataset
      */
     ReplicationInbox newInbox(Runnable onGarbage, Context context) {
-        FullSync fullSync = new FullSync(
+        DatasetReplacement fullSync = new DatasetReplacement(
                 instance, dataset, scripting, roles, master, saving, appendOnly, loader, onGarbage, control);
         return new ReplicationInbox(
                 instance.clock,
@@ -345,11 +433,7 @@ public final class StoreServer {
 
     /** Initializes the classes of most commands, which takes long without an AOT cache. Thread-safe. */
     public static void loadCommands() {
-        try {
-            MethodHandles.lookup().ensureInitialized(Families.class);
-        } catch (IllegalAccessException samePackage) {
-            throw new AssertionError(samePackage);
-        }
+        DataTypes.commands();
     }
 
     /** Returns the replication position for a dump taken now, or null if the server takes no part in replication. */

@@ -7,7 +7,7 @@ import dev.vedette.commands.Args;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.CurrentEncryption;
-import dev.vedette.store.instance.Settings;
+import dev.vedette.store.state.instance.Settings;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Context;

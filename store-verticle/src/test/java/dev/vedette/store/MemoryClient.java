@@ -1,8 +1,8 @@
 package dev.vedette.store;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.session.Connection;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.SessionTransport;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.resp.RespEncoder;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client of a {@link MemoryServer}: commands in, replies out, no socket. */
-public final class MemoryClient implements Connection {
+public final class MemoryClient implements SessionTransport {
 
     private final MemoryServer server;
     private final Session session;

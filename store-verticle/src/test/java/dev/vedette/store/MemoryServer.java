@@ -6,7 +6,7 @@ import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.connection.PeerLink;
+import dev.vedette.store.sharding.migration.PeerLink;
 import dev.vedette.testkit.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

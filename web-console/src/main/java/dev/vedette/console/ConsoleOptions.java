@@ -1,7 +1,7 @@
 package dev.vedette.console;
 
 import dev.vedette.console.settings.Addresses;
-import dev.vedette.console.settings.Settings;
+import dev.vedette.console.settings.ConsoleSettings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ public record ConsoleOptions(
         AccessOptions access,
         List<String> webhooks,
         List<Path> outboundCaFiles)
-        implements Settings {
+        implements ConsoleSettings {
 
     public static final String DEFAULT_HOST = "127.0.0.1";
     public static final int DEFAULT_PORT = 8080;

@@ -1,11 +1,11 @@
 package dev.vedette.console;
 
-import dev.vedette.bus.cluster.ClusterBus;
+import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.history.Recorder;
-import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.FailoverFile;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodePoller;
@@ -91,7 +91,7 @@ public final class ConsoleVerticle extends VerticleBase {
         }
         certificates.watch(vertx, tlsReloadSeconds, log);
         ClusterBus bus = ClusterBus.of(vertx);
-        ClusterState cluster = new ClusterState(
+        DeploymentState cluster = new DeploymentState(
                 options.silentAfterMillis(), System.currentTimeMillis(), ConsoleVerticle::isOfThisHost);
         Stream.of(options.nodes(), options.sentinels())
                 .flatMap(List::stream)
@@ -226,7 +226,7 @@ public final class ConsoleVerticle extends VerticleBase {
      * Returns the additional nodes to poll: members that stopped reporting on the event bus, plus the nodes discovered
      * through configured sentinels or in cluster mode.
      */
-    private List<String> extraNodesToPoll(ClusterState cluster, long nowMillis) {
+    private List<String> extraNodesToPoll(DeploymentState cluster, long nowMillis) {
         Stream<List<String>> throughSentinels = options.sentinels().isEmpty()
                 ? Stream.empty()
                 : Stream.of(cluster.listedBySentinels(nowMillis), replicasOffBus(cluster.view(nowMillis)));

@@ -3,14 +3,14 @@ package dev.vedette.console;
 import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.inspect.Clients;
 import dev.vedette.console.inspect.Configuration;
 import dev.vedette.console.inspect.Delays;
+import dev.vedette.console.inspect.NodeClients;
 import dev.vedette.console.keys.ConsumerGroups;
 import dev.vedette.console.keys.Edits;
-import dev.vedette.console.keys.Keyspace;
+import dev.vedette.console.keys.KeyScans;
 import dev.vedette.console.keys.Values;
-import dev.vedette.console.observe.ClusterState;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.operate.Operations;
 import dev.vedette.console.traffic.Traffic;
 import io.vertx.core.Vertx;
@@ -27,9 +27,9 @@ final class OperatingRoutes {
 
     private OperatingRoutes() {}
 
-    static void mount(Api api, Vertx vertx, Nodes nodes, ClusterState cluster, Predicate<String> isProbe) {
+    static void mount(Api api, Vertx vertx, Nodes nodes, DeploymentState cluster, Predicate<String> isProbe) {
 
-        Clients clients = new Clients(nodes);
+        NodeClients clients = new NodeClients(nodes);
         Delays delays = new Delays(nodes);
         api.post("/api/node/clients", Role.VIEWER, clients::list);
         api.change("/api/node/clients/kill", Role.OPERATOR, clients::kill);
@@ -45,7 +45,7 @@ final class OperatingRoutes {
         api.post("/api/operations/rehearse", Role.OPERATOR, operations::dryRun);
         api.change("/api/operations/run", Role.OPERATOR, operations::run);
 
-        Keyspace keyspace = new Keyspace(nodes);
+        KeyScans keyspace = new KeyScans(nodes);
         api.post("/api/keys/usage", Role.VIEWER, keyspace::measure);
         api.post("/api/keys/browse", Role.OPERATOR, keyspace::browse);
         api.post("/api/keys/owner", Role.OPERATOR, keyspace::owner);

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.vedette.console.api.Role;
 import dev.vedette.console.history.Recorder;
-import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.wire.bus.NodeStatus;
 import io.vertx.core.Context;
@@ -64,7 +64,7 @@ class FleetBrowserIT {
 
     private static void recordYesterday(ConsoleOptions options) {
         long nowMillis = System.currentTimeMillis();
-        ClusterState state = new ClusterState(3500, 0, host -> true);
+        DeploymentState state = new DeploymentState(3500, 0, host -> true);
         Recorder recorder = new Recorder(vertx, options, 0, LOG);
         Context loop = vertx.getOrCreateContext();
         for (long at = nowMillis - Duration.ofHours(23).toMillis(); at < nowMillis; at += 240_000) {

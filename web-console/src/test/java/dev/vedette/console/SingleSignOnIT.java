@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.access.Account;
-import dev.vedette.console.access.Users;
+import dev.vedette.console.access.UsersFile;
 import dev.vedette.console.api.Role;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Eventually;
@@ -74,7 +74,7 @@ class SingleSignOnIT {
 
     private void start(AccessOptions.OpenId openId, Path... caFiles) throws IOException {
         Path users = directory.resolve("users");
-        new Users(users).put(ADMIN);
+        new UsersFile(users).put(ADMIN);
         ConsoleVerticle verticle = new ConsoleVerticle(
                 new ConsoleOptions()
                         .withPort(0)

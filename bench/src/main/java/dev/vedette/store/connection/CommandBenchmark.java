@@ -7,10 +7,12 @@ import dev.vedette.store.ServerEnvironment;
 import dev.vedette.store.StoreServer;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.NodeFacts;
+import dev.vedette.store.command.feed.Lookahead;
+import dev.vedette.store.command.feed.RequestParser;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.session.Connection;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.SessionTransport;
 import dev.vedette.wire.resp.RespEncoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -209,7 +211,7 @@ public class CommandBenchmark extends MicroBenchmark {
 
     // ------------------------------------------------------------------ stubs
 
-    private static final class NoSocket implements Connection {
+    private static final class NoSocket implements SessionTransport {
 
         @Override
         public void flushSoon() {}

@@ -2,6 +2,7 @@ package dev.vedette.store.connection;
 
 import dev.vedette.bench.MicroBenchmark;
 import dev.vedette.commands.Args;
+import dev.vedette.store.command.feed.RequestParser;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;

@@ -123,7 +123,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Mode mode = new Mode(quorum, Objects.requireNonNullElse(shards, 0));
+        ReplicationMode mode = new ReplicationMode(quorum, Objects.requireNonNullElse(shards, 0));
         FamilyPlan plan;
         try {
             plan = plan(mode);
@@ -173,7 +173,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     /** Throws an IllegalArgumentException if an option is out of range or contradicts another. */
-    private FamilyPlan plan(Mode mode) {
+    private FamilyPlan plan(ReplicationMode mode) {
         require(
                 shards == null || (shards >= 1 && shards <= SHARDS_MAX),
                 "The number of shards must be 1 to " + SHARDS_MAX + ", but is " + shards + ".");
@@ -197,7 +197,7 @@ public final class DemoCommand implements Callable<Integer> {
             return group;
         }
         require(sentinelCount == 0, "A cluster fails over without sentinels; use either --shards or --sentinels.");
-        int portMax = PORT_MAX - Mode.CLUSTER_PORT_OFFSET - servers + 1;
+        int portMax = PORT_MAX - ReplicationMode.CLUSTER_PORT_OFFSET - servers + 1;
         require(
                 port <= portMax,
                 "--port must be at most " + portMax + ", because each server's cluster port is 10000 higher.");
@@ -292,16 +292,19 @@ public final class DemoCommand implements Callable<Integer> {
         return Optional.empty();
     }
 
-    private static Optional<String> takenClusterPort(FamilyPlan plan, Mode mode) {
+    private static Optional<String> takenClusterPort(FamilyPlan plan, ReplicationMode mode) {
         return plan.servers().stream()
-                .filter(server -> mode.isCluster() && FamilyPlan.isTaken(server.port() + Mode.CLUSTER_PORT_OFFSET))
+                .filter(server ->
+                        mode.isCluster() && FamilyPlan.isTaken(server.port() + ReplicationMode.CLUSTER_PORT_OFFSET))
                 .findFirst()
-                .map(server -> "Port " + (server.port() + Mode.CLUSTER_PORT_OFFSET) + ", the cluster port of the "
-                        + server
-                        + ", is in use by another program. Stop that program, or choose other ports with --port.");
+                .map(
+                        server -> "Port " + (server.port() + ReplicationMode.CLUSTER_PORT_OFFSET)
+                                + ", the cluster port of the "
+                                + server
+                                + ", is in use by another program. Stop that program, or choose other ports with --port.");
     }
 
-    private Path chosenDirectory(Mode mode) {
+    private Path chosenDirectory(ReplicationMode mode) {
         if (directory != null) {
             return directory.toAbsolutePath().normalize();
         }

@@ -1,8 +1,8 @@
 package dev.vedette.launcher.family;
 
+import dev.vedette.file.Directories;
 import dev.vedette.launcher.family.FamilyPlan.Kind;
 import dev.vedette.launcher.family.FamilyPlan.Node;
-import dev.vedette.launcher.node.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,14 +25,14 @@ final class FamilyFiles {
     private static final int SPARE_CLUSTER_PORTS = 3;
 
     private final FamilyPlan plan;
-    private final Mode mode;
+    private final ReplicationMode mode;
     private final Path planFile;
 
     FamilyFiles(FamilyPlan plan) {
-        this(plan, Mode.PLAIN);
+        this(plan, ReplicationMode.PLAIN);
     }
 
-    FamilyFiles(FamilyPlan plan, Mode mode) {
+    FamilyFiles(FamilyPlan plan, ReplicationMode mode) {
         this.plan = plan;
         this.mode = mode;
         this.planFile = plan.directory().resolve("plan");
@@ -49,14 +49,14 @@ final class FamilyFiles {
         String description = plan + "\n" + mode.name();
         String earlier = !fresh && Files.exists(planFile) ? Files.readString(planFile) : "";
         boolean keep = earlier.equals(description);
-        if (!keep && !earlier.isEmpty() && !(mode.equals(Mode.PLAIN) && earlier.endsWith("\n"))) {
+        if (!keep && !earlier.isEmpty() && !(mode.equals(ReplicationMode.PLAIN) && earlier.endsWith("\n"))) {
             throw new IOException(plan.directory() + " holds a demo with other options. Delete its data with --fresh,"
                     + " or choose another directory with --dir.");
         }
         Files.deleteIfExists(planFile);
         for (Node node : plan.nodes()) {
             if (fresh) {
-                Folders.delete(node.directory());
+                Directories.delete(node.directory());
             }
             Files.createDirectories(node.directory());
             Files.deleteIfExists(node.log());

@@ -1,8 +1,8 @@
 package dev.vedette.launcher.family;
 
 import dev.vedette.launcher.family.FamilyPlan.Node;
-import dev.vedette.launcher.shards.ClusterCommand;
-import dev.vedette.launcher.shards.Patience;
+import dev.vedette.tools.shards.ClusterCommand;
+import dev.vedette.tools.shards.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ final class FamilyStart {
 
     private final Family family;
     private final FamilyPlan plan;
-    private final Mode mode;
+    private final ReplicationMode mode;
     private final Readiness readiness;
     private final Listener listener;
     private final Duration timeout;
@@ -72,7 +72,13 @@ final class FamilyStart {
      * @param timeout how long to wait while no node makes progress
      * @param stop cancels the start when counted down
      */
-    FamilyStart(Family family, FamilyPlan plan, Mode mode, Listener listener, Duration timeout, CountDownLatch stop) {
+    FamilyStart(
+            Family family,
+            FamilyPlan plan,
+            ReplicationMode mode,
+            Listener listener,
+            Duration timeout,
+            CountDownLatch stop) {
         this.family = family;
         this.plan = plan;
         this.mode = mode;

@@ -13,11 +13,11 @@ final class Guide {
 
     private final Family family;
     private final FamilyPlan plan;
-    private final Mode mode;
+    private final ReplicationMode mode;
     private final PrintStream out;
     private final String client = ClientProgram.command();
 
-    Guide(Family family, FamilyPlan plan, Mode mode, PrintStream out) {
+    Guide(Family family, FamilyPlan plan, ReplicationMode mode, PrintStream out) {
         this.family = family;
         this.plan = plan;
         this.mode = mode;

@@ -31,9 +31,9 @@ final class Readiness {
     private static final int LOG_TAIL_BYTES = 16 * 1024;
 
     private final FamilyPlan plan;
-    private final Mode mode;
+    private final ReplicationMode mode;
 
-    Readiness(FamilyPlan plan, Mode mode) {
+    Readiness(FamilyPlan plan, ReplicationMode mode) {
         this.plan = plan;
         this.mode = mode;
     }

@@ -2,20 +2,20 @@ package dev.vedette.launcher.family;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.ConsoleVerticle;
-import dev.vedette.launcher.cluster.ClusterFile;
-import dev.vedette.launcher.cluster.ClusterKeys;
-import dev.vedette.launcher.cluster.ClusterMember;
-import dev.vedette.launcher.cluster.Membership;
 import dev.vedette.launcher.family.FamilyPlan.Kind;
 import dev.vedette.launcher.family.FamilyPlan.Node;
 import dev.vedette.launcher.log.NodeLog;
+import dev.vedette.launcher.membership.ClusterFile;
+import dev.vedette.launcher.membership.ClusterKeys;
+import dev.vedette.launcher.membership.ClusterMember;
+import dev.vedette.launcher.membership.Membership;
 import dev.vedette.launcher.node.Installation;
 import dev.vedette.launcher.node.NodeVertx;
 import dev.vedette.launcher.node.SentinelNode;
 import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.sentinel.config.ConfigFile;
-import dev.vedette.sentinel.config.ConfigReader;
 import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import io.vertx.core.Future;
@@ -98,7 +98,14 @@ public final class VedetteFamily implements Family {
         new FamilyFiles(plan).prepare(false);
         VedetteFamily family = new VedetteFamily(plan);
         try {
-            new FamilyStart(family, plan, Mode.PLAIN, FamilyStart.SILENT, START_TIMEOUT, new CountDownLatch(1)).run();
+            new FamilyStart(
+                            family,
+                            plan,
+                            ReplicationMode.PLAIN,
+                            FamilyStart.SILENT,
+                            START_TIMEOUT,
+                            new CountDownLatch(1))
+                    .run();
             return family;
         } catch (IOException | InterruptedException | TimeoutException | RuntimeException e) {
             family.close();
@@ -118,7 +125,7 @@ public final class VedetteFamily implements Family {
      * @throws NoSuchElementException if no master is reported
      */
     public Node master() {
-        Readiness readiness = new Readiness(plan, Mode.PLAIN);
+        Readiness readiness = new Readiness(plan, ReplicationMode.PLAIN);
         return plan.sentinels() == 0
                 ? readiness.master().orElseThrow()
                 : readiness.masterOfSentinels().orElseThrow();
@@ -168,11 +175,12 @@ public final class VedetteFamily implements Family {
     }
 
     private Running startSentinel(Node node) throws IOException {
-        SentinelConfig config = switch (ConfigReader.read(new ConfigFile(node.config()).read(), "", node.directory())) {
-            case ConfigReader.Outcome.Read read -> read.config();
-            case ConfigReader.Outcome.Refused refused ->
-                throw new IOException(refused.error().message());
-        };
+        SentinelConfig config =
+                switch (SentinelConfigReader.read(new ConfigFile(node.config()).read(), "", node.directory())) {
+                    case SentinelConfigReader.Outcome.Read read -> read.config();
+                    case SentinelConfigReader.Outcome.Refused refused ->
+                        throw new IOException(refused.error().message());
+                };
         NodeLog nodeLog = logOf(node, config.logLevel());
         Vertx vertx = NodeVertx.start(1, nodeLog);
         SentinelNode sentinel =

@@ -1,6 +1,6 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.launcher.cluster.NodeClient;
+import dev.vedette.launcher.membership.NodeClient;
 import dev.vedette.store.StoreVerticle;
 import dev.vedette.wire.bus.NodeCommand;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.launcher.cluster.ClusterMember;
 import dev.vedette.launcher.log.NodeLog;
+import dev.vedette.launcher.membership.ClusterMember;
 import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.sentinel.SentinelVerticle;
 import dev.vedette.sentinel.config.SentinelConfig;

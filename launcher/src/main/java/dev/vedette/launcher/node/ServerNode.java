@@ -1,12 +1,12 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.bus.cluster.ClusterBus;
-import dev.vedette.bus.cluster.NodeName;
-import dev.vedette.launcher.cluster.ClusterMember;
-import dev.vedette.launcher.cluster.ClusterPresence;
-import dev.vedette.launcher.cluster.NodeClient;
+import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.bus.remote.NodeName;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
+import dev.vedette.launcher.membership.ClusterMember;
+import dev.vedette.launcher.membership.ClusterPresence;
+import dev.vedette.launcher.membership.NodeClient;
 import dev.vedette.launcher.system.OomScore;
 import dev.vedette.replication.ReplicationVerticle;
 import dev.vedette.sentinel.clusterport.ClusterVoter;
@@ -15,7 +15,7 @@ import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.persistence.Shutdown;
-import dev.vedette.store.role.ReplicationSettings;
+import dev.vedette.store.replication.role.ReplicationSettings;
 import dev.vedette.wire.bus.NodeAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

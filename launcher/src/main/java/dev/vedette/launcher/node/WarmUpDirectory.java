@@ -1,5 +1,6 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.file.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
@@ -68,7 +69,7 @@ public final class WarmUpDirectory implements AutoCloseable {
 
     private static void delete(Path directory) {
         try {
-            Folders.delete(directory);
+            Directories.delete(directory);
         } catch (IOException | UncheckedIOException goneOrKept) {
             // Best effort: leftovers are in the system's temporary directory.
         }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
-import dev.vedette.sentinel.config.ConfigReader;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
@@ -140,8 +140,9 @@ class DirectivesTest {
     void aSentinelTakesThemToo() {
         for (Line line : lines) {
             for (String name : line.names()) {
-                ConfigReader.Outcome outcome = ConfigReader.read(name + " " + line.typical(), "", folder);
-                assertInstanceOf(ConfigReader.Outcome.Read.class, outcome, name);
+                SentinelConfigReader.Outcome outcome =
+                        SentinelConfigReader.read(name + " " + line.typical(), "", folder);
+                assertInstanceOf(SentinelConfigReader.Outcome.Read.class, outcome, name);
             }
         }
     }
@@ -203,8 +204,9 @@ class DirectivesTest {
         for (String name : Directives.OWN) {
             own.put(name, ServerConfig.defaults(folder).show(name));
         }
-        ConfigReader.Outcome outcome = ConfigReader.read("sentinel monitor m 127.0.0.1 6379 1", "", folder);
-        SentinelSettings.Master master = assertInstanceOf(ConfigReader.Outcome.Read.class, outcome)
+        SentinelConfigReader.Outcome outcome =
+                SentinelConfigReader.read("sentinel monitor m 127.0.0.1 6379 1", "", folder);
+        SentinelSettings.Master master = assertInstanceOf(SentinelConfigReader.Outcome.Read.class, outcome)
                 .config()
                 .settings()
                 .masters()

@@ -9,7 +9,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.XmlConfigBuilder;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
-import dev.vedette.sentinel.config.ConfigReader;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
@@ -78,9 +78,9 @@ class ShippedFilesTest {
     @Test
     void theSentinelsIsSound() throws Exception {
         for (String text : List.of(String.join("\n", lines("sentinel.conf")), withExamples("sentinel.conf"))) {
-            ConfigReader.Outcome outcome = ConfigReader.read(text, "", directory);
-            ConfigReader.Outcome.Read read =
-                    assertInstanceOf(ConfigReader.Outcome.Read.class, outcome, outcome.toString());
+            SentinelConfigReader.Outcome outcome = SentinelConfigReader.read(text, "", directory);
+            SentinelConfigReader.Outcome.Read read =
+                    assertInstanceOf(SentinelConfigReader.Outcome.Read.class, outcome, outcome.toString());
             assertEquals(26379, read.config().port());
             assertEquals(1, read.config().settings().masters().size());
         }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.XmlConfigBuilder;
 import dev.vedette.launcher.family.FamilyPlan.Node;
-import dev.vedette.sentinel.config.ConfigReader;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.store.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +38,8 @@ class FamilyFilesTest {
         }
         for (Node sentinel : plan.sentinelNodes()) {
             assertTrue(
-                    ConfigReader.read(Files.readString(sentinel.config()), "", directory)
-                            instanceof ConfigReader.Outcome.Read,
+                    SentinelConfigReader.read(Files.readString(sentinel.config()), "", directory)
+                            instanceof SentinelConfigReader.Outcome.Read,
                     Files.readString(sentinel.config()));
         }
         assertEquals(List.of(7200), plan.consoles().stream().map(Node::port).toList());
@@ -70,14 +70,14 @@ class FamilyFilesTest {
 
     @Test
     void aDirectoryWithAStoredMapServesOnlyTheSamePlan() throws Exception {
-        Mode quorum = new Mode(true, 0);
+        ReplicationMode quorum = new ReplicationMode(true, 0);
         new FamilyFiles(plan(), quorum).prepare(false);
         new FamilyFiles(plan(), quorum).prepare(false);
         Path config = plan().servers().getFirst().config();
         assertTrue(Files.readString(config).contains("write-quorum majority"));
 
         assertThrows(IOException.class, () -> new FamilyFiles(plan()).prepare(false));
-        assertThrows(IOException.class, () -> new FamilyFiles(plan(), new Mode(true, 1)).prepare(false));
+        assertThrows(IOException.class, () -> new FamilyFiles(plan(), new ReplicationMode(true, 1)).prepare(false));
         new FamilyFiles(plan()).prepare(true);
         assertFalse(Files.readString(config).contains("write-quorum"));
     }

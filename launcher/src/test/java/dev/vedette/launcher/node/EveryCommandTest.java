@@ -3,10 +3,13 @@ package dev.vedette.launcher.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.store.type.DataTypes;
+import dev.vedette.syntax.ByteText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A command without a row would be slow when it is first called, and no benchmark would look at it. */
@@ -28,7 +31,10 @@ class EveryCommandTest {
                 .map(line -> line.substring(ROW.length(), line.indexOf(" |", ROW.length())) + " ")
                 .toList();
         assertTrue(known.size() > 300, known.size() + " commands in " + DOCUMENT);
+        // The warm-up leaves out the module types, so that only a server that uses them loads their classes.
+        Set<String> ofModules = DataTypes.moduleCommands();
         List<String> missing = known.stream()
+                .filter(name -> !ofModules.contains(ByteText.lower(name.substring(0, name.indexOf(' ')))))
                 .filter(name -> !name.startsWith(LEFT_OUT))
                 .filter(name -> asked.stream().noneMatch(line -> line.startsWith(name)))
                 .toList();

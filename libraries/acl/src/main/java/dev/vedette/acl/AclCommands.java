@@ -218,11 +218,11 @@ public final class AclCommands {
     private Reply cat(AclClient client, Args args) {
         if (args.count() != 3) {
             return args.count() == 2
-                    ? ReplyValues.array(AclCategory.OWN, category -> text(category.word()))
+                    ? ReplyValues.array(acl.commands.categories(), category -> text(category.word()))
                     : tooManyArguments(args);
         }
         AclCategory category = AclCategory.named(args.latin(2));
-        return category == null || !AclCategory.OWN.contains(category)
+        return category == null || !acl.commands.categories().contains(category)
                 ? error("Unknown category '" + args.latin(2) + "'")
                 : ReplyValues.array(acl.commands.inCategory(category), command -> text(command.fullName()));
     }

@@ -33,7 +33,7 @@ public enum AclCategory {
     TRANSACTION,
     SCRIPTING,
 
-    // These categories contain only commands that Vedette does not implement; see ForeignCommands.
+    // The categories of Redis's modules. ACL rules may always name them; see ForeignCommands.
     SEARCH,
     JSON,
     TIMESERIES,
@@ -45,8 +45,8 @@ public enum AclCategory {
     VECTORSET,
     ARRAY;
 
-    /** The categories that Vedette's own commands use. */
-    public static final Set<AclCategory> OWN = Collections.unmodifiableSet(EnumSet.range(KEYSPACE, SCRIPTING));
+    /** The categories that every server has, even without a command in them. */
+    public static final Set<AclCategory> BUILT_IN = Collections.unmodifiableSet(EnumSet.range(KEYSPACE, SCRIPTING));
 
     /** Returns the name used after {@code @} in ACL rules. */
     public String word() {

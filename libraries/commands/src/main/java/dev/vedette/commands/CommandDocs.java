@@ -17,7 +17,7 @@ final class CommandDocs {
     }
 
     private static Reply docs(CommandSpec<?> command) {
-        CommandSyntax syntax = CommandSyntax.of(command.fullName());
+        CommandSyntax syntax = CommandSyntax.of(command);
         Fields docs = new Fields()
                 .put("summary", command.summary())
                 .put("since", command.since())

@@ -57,6 +57,7 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
     private String since = "1.0.0";
     private String complexity = "O(1)";
     private String group = "generic";
+    private @Nullable String syntax;
     private int arity = -1;
     private long flagBits;
     private final Set<CommandFlag> flags = EnumSet.noneOf(CommandFlag.class);
@@ -96,6 +97,12 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
     /** Sets the description of the time complexity. */
     public C complexity(String text) {
         complexity = text;
+        return self();
+    }
+
+    /** Sets the arguments for COMMAND DOCS, in the notation of {@code command-syntax.txt}, if that file lacks the command. */
+    public C syntax(String arguments) {
+        syntax = arguments;
         return self();
     }
 
@@ -209,6 +216,7 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
         copy.since = since;
         copy.complexity = complexity;
         copy.group = group;
+        copy.syntax = syntax;
         copy.arity = arity;
         copy.flagBits = flagBits;
         copy.flags.addAll(flags);
@@ -256,6 +264,11 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
     /** Returns the documentation group. */
     public String group() {
         return group;
+    }
+
+    /** See {@link #syntax(String)}. Returns null unless the declaration sets it. */
+    public @Nullable String syntax() {
+        return syntax;
     }
 
     /** See {@link #arity(int)}. */

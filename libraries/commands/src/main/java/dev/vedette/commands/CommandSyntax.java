@@ -66,14 +66,17 @@ public final class CommandSyntax {
         }
     }
 
-    /** Whether the server has a command with this lower-case name. */
+    /** Whether {@code command-syntax.txt} lists a command with this lower-case name. */
     public static boolean isDeclared(String name) {
         return All.BY_NAME.containsKey(name);
     }
 
     /** Returns the syntax of a command. Commands that only a sentinel has are not listed, and get an empty one. */
-    public static CommandSyntax of(String fullName) {
-        return Objects.requireNonNullElseGet(All.BY_NAME.get(fullName), () -> new CommandSyntax(""));
+    public static CommandSyntax of(CommandSpec<?> command) {
+        String declared = command.syntax();
+        return declared != null
+                ? new CommandSyntax(declared)
+                : Objects.requireNonNullElseGet(All.BY_NAME.get(command.fullName()), () -> new CommandSyntax(""));
     }
 
     private static Map<String, CommandSyntax> read() {

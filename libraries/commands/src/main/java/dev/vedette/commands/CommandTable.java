@@ -3,11 +3,13 @@ package dev.vedette.commands;
 import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +69,13 @@ public final class CommandTable<C extends CommandSpec<C>> {
         return declared.stream()
                 .filter(command -> command.categories().contains(category))
                 .toList();
+    }
+
+    /** Returns the categories for ACL CAT: the built-in ones, and all others that a declared command is in. */
+    public Set<AclCategory> categories() {
+        Set<AclCategory> all = EnumSet.copyOf(AclCategory.BUILT_IN);
+        declared.forEach(command -> all.addAll(command.categories()));
+        return all;
     }
 
     private void fill(String name, C command) {

@@ -1,8 +1,8 @@
 package dev.vedette.replication.node;
 
-import dev.vedette.replication.backlog.History;
+import dev.vedette.replication.backlog.ReplicationHistory;
 import dev.vedette.replication.bus.StoreClient;
-import dev.vedette.replication.bus.Traffic;
+import dev.vedette.replication.bus.TrafficCounter;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.function.LongSupplier;
@@ -21,8 +21,8 @@ public record NodeServices(
         Vertx vertx,
         Context context,
         StoreClient store,
-        Traffic traffic,
-        History history,
+        TrafficCounter traffic,
+        ReplicationHistory history,
         System.Logger log,
         LongSupplier wallMillis) {
 

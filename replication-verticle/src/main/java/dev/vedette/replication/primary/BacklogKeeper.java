@@ -54,11 +54,11 @@ final class BacklogKeeper {
 
     // ------------------------------------------------------------------ disconnected replicas
 
-    void left(Replica replica) {
+    void left(ServedReplica replica) {
         departed.left(replica.name, replica.ackOffset, node.nowMillis());
     }
 
-    void returned(Replica replica) {
+    void returned(ServedReplica replica) {
         departed.returned(replica.name);
     }
 
@@ -98,7 +98,7 @@ final class BacklogKeeper {
         }
         long wanted = departed.neededFrom(end);
         for (int i = 0; i < replicas.all().size(); i++) {
-            Replica replica = replicas.all().get(i);
+            ServedReplica replica = replicas.all().get(i);
             if (replica.state().hasData() && replica.ackOffset > 0) {
                 wanted = Math.min(wanted, replica.ackOffset);
             }

@@ -46,7 +46,7 @@ final class Compatibility {
     }
 
     /** Runs {@code admit} once the replica's version is known, or at once if the version does not matter yet. */
-    void beforeSync(Replica replica, Runnable admit) {
+    void beforeSync(ServedReplica replica, Runnable admit) {
         boolean matters = !replica.link.profile().features().isEmpty() || stopsByReplica.containsKey(replica.name);
         if (matters && replica.version == null) {
             probe(replica, admit);
@@ -56,7 +56,7 @@ final class Compatibility {
     }
 
     /** Returns false if a partial resync would stop at the same command as the replica's previous connection. */
-    boolean mayContinue(Replica replica) {
+    boolean mayContinue(ServedReplica replica) {
         Stop stop = stopsByReplica.get(replica.name);
         if (stop != null && replica.link.offset() - 1 <= stop.position() && !meets(replica, stop.requirement())) {
             return false;
@@ -66,7 +66,7 @@ final class Compatibility {
     }
 
     /** Refuses the replica and returns true if it could not load a snapshot. */
-    boolean refusesFullSync(Replica replica) {
+    boolean refusesFullSync(ServedReplica replica) {
         String reason = unloadable(replica);
         if (reason == null) {
             stopsByReplica.remove(replica.name);
@@ -78,7 +78,7 @@ final class Compatibility {
         return true;
     }
 
-    private static @Nullable String unloadable(Replica replica) {
+    private static @Nullable String unloadable(ServedReplica replica) {
         ServerVersion version = replica.version;
         boolean needsValkeyFormat = version != null && version.product() == ServerVersion.Product.VALKEY;
         for (Map.Entry<DataFeature, String> use :
@@ -102,7 +102,7 @@ final class Compatibility {
      *
      * @param resume runs if the replica's version was unknown and has now been determined
      */
-    void stopped(Replica replica, long position, Requirement requirement, Runnable resume) {
+    void stopped(ServedReplica replica, long position, Requirement requirement, Runnable resume) {
         if (replica.version == null) {
             probe(replica, resume);
             return;
@@ -119,7 +119,7 @@ final class Compatibility {
         replica.write("", node.nowMillis()).onComplete(sent -> replicas.close(replica));
     }
 
-    private void probe(Replica replica, Runnable then) {
+    private void probe(ServedReplica replica, Runnable then) {
         PeerQuery.send(node.vertx(), config, replica.link.host(), replica.link.listeningPort(), VersionProbe.commands())
                 .map(VersionProbe::version)
                 .onComplete(probed -> {
@@ -139,11 +139,11 @@ final class Compatibility {
                 });
     }
 
-    private static boolean meets(Replica replica, Requirement requirement) {
+    private static boolean meets(ServedReplica replica, Requirement requirement) {
         return replica.version != null && replica.version.meets(requirement);
     }
 
-    private static String describe(Replica replica) {
+    private static String describe(ServedReplica replica) {
         return "Replica " + replica.name + " (" + replica.version
                 + (replica.versionAssumed ? " according to repl-assumed-replica-version)" : ")");
     }

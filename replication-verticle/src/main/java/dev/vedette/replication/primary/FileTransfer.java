@@ -16,11 +16,11 @@ final class FileTransfer {
 
     private final NodeServices node;
     private final Replicas replicas;
-    private final Replica replica;
-    private final Consumer<Replica> sent;
+    private final ServedReplica replica;
+    private final Consumer<ServedReplica> sent;
 
     /** @param sent called when the whole file has been written to the socket */
-    FileTransfer(NodeServices node, Replicas replicas, Replica replica, Consumer<Replica> sent) {
+    FileTransfer(NodeServices node, Replicas replicas, ServedReplica replica, Consumer<ServedReplica> sent) {
         this.node = node;
         this.replicas = replicas;
         this.replica = replica;

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs full syncs for replicas that cannot do a partial resync.
  *
- * <p>Only one {@link Snapshot} runs at a time. It serves all replicas that are waiting for the same contents at its
+ * <p>Only one {@link SyncSnapshot} runs at a time. It serves all replicas that are waiting for the same contents at its
  * snapshot point. Later replicas can join an unfinished disk snapshot; otherwise they wait for the next one. {@link
- * Replica.State} tracks each replica's progress, and a backlog cursor retains its stream from the snapshot point on.
+ * ServedReplica.State} tracks each replica's progress, and a backlog cursor retains its stream from the snapshot point on.
  */
 final class FullSyncs {
 
@@ -37,14 +37,14 @@ final class FullSyncs {
     private final NodeServices node;
     private final Replicas replicas;
     private final BacklogKeeper backlogs;
-    private final Consumer<Replica> online;
+    private final Consumer<ServedReplica> online;
     private ReplicationConfig config;
 
     private boolean following;
     /** True while a request to open the change stream is pending. */
     private boolean opening;
 
-    private @Nullable Snapshot snapshot;
+    private @Nullable SyncSnapshot snapshot;
     private long lastSnapshotId;
     private long delayTimer = -1;
 
@@ -54,7 +54,7 @@ final class FullSyncs {
             Replicas replicas,
             BacklogKeeper backlogs,
             ReplicationConfig config,
-            Consumer<Replica> online) {
+            Consumer<ServedReplica> online) {
         this.node = node;
         this.replicas = replicas;
         this.backlogs = backlogs;
@@ -83,15 +83,15 @@ final class FullSyncs {
      * Assigns a replica in state WAIT_START to the current or next snapshot. Opens the change stream first if
      * necessary.
      */
-    void assignSnapshot(Replica replica) {
+    void assignSnapshot(ServedReplica replica) {
         if (node.history().backlog() == null) {
             open();
             return;
         }
-        if (replica.state() != Replica.State.WAIT_START) {
+        if (replica.state() != ServedReplica.State.WAIT_START) {
             return;
         }
-        Snapshot current = snapshot;
+        SyncSnapshot current = snapshot;
         if (current == null) {
             if (config.disklessSync() && replica.link.eof() && config.disklessSyncDelaySeconds() > 0) {
                 node.log().log(INFO, "Delay next BGSAVE for diskless SYNC");
@@ -137,14 +137,14 @@ final class FullSyncs {
     }
 
     /** Returns true if the replica is waiting for a snapshot with these contents. */
-    private static boolean waitsFor(SnapshotContents contents, Replica replica) {
-        return replica.state() == Replica.State.WAIT_START && replica.link.contents() == contents;
+    private static boolean waitsFor(SnapshotContents contents, ServedReplica replica) {
+        return replica.state() == ServedReplica.State.WAIT_START && replica.link.contents() == contents;
     }
 
     /** Returns the contents that the longest-waiting replica requested, or null if no replica is waiting. */
     private @Nullable SnapshotContents nextContents() {
-        for (Replica replica : replicas.all()) {
-            if (replica.state() == Replica.State.WAIT_START) {
+        for (ServedReplica replica : replicas.all()) {
+            if (replica.state() == ServedReplica.State.WAIT_START) {
                 return replica.link.contents();
             }
         }
@@ -154,7 +154,7 @@ final class FullSyncs {
     /**
      * Returns true if the backlog still contains the stream since the snapshot point, under the same replication ID.
      */
-    private boolean canJoin(Snapshot current) {
+    private boolean canJoin(SyncSnapshot current) {
         Backlog backlog = node.history().backlog();
         return backlog != null
                 && backlog.covers(current.cutOffset() + 1)
@@ -162,8 +162,8 @@ final class FullSyncs {
     }
 
     private void failWaiting() {
-        for (Replica replica : replicas.copy()) {
-            if (replica.state() == Replica.State.WAIT_START) {
+        for (ServedReplica replica : replicas.copy()) {
+            if (replica.state() == ServedReplica.State.WAIT_START) {
                 replicas.send(replica, "-ERR BGSAVE failed, replication can't continue\r\n");
                 replicas.close(replica);
             }
@@ -186,7 +186,7 @@ final class FullSyncs {
         int waiting = 0;
         boolean urgent = false;
         long firstMillis = Long.MAX_VALUE;
-        for (Replica replica : replicas.all()) {
+        for (ServedReplica replica : replicas.all()) {
             if (waitsFor(contents, replica)) {
                 waiting++;
                 urgent |= replica.link.counted();
@@ -215,14 +215,14 @@ final class FullSyncs {
             return;
         }
         boolean allTakeEof = true;
-        for (Replica replica : replicas.all()) {
+        for (ServedReplica replica : replicas.all()) {
             allTakeEof &= !waitsFor(contents, replica) || replica.link.eof();
         }
         // Stream a filtered snapshot, because the node's own RDB file must stay complete.
         boolean stream = (config.disklessSync() || contents != SnapshotContents.ALL) && allTakeEof;
         node.log().log(INFO, "Starting BGSAVE for SYNC with target: " + (stream ? "replicas sockets" : "disk"));
         SnapshotTarget target = stream ? SnapshotTarget.STREAM : SnapshotTarget.FILE;
-        Snapshot next = new Snapshot(++lastSnapshotId, target, contents);
+        SyncSnapshot next = new SyncSnapshot(++lastSnapshotId, target, contents);
         snapshot = next;
         backlogs.pin(backlog.end());
         long credit = stream ? WINDOW_BYTES : 0;
@@ -242,7 +242,7 @@ final class FullSyncs {
                 });
     }
 
-    private void cut(Snapshot current, StreamIdentity at) {
+    private void cut(SyncSnapshot current, StreamIdentity at) {
         current.cut(at);
         if (current.target == SnapshotTarget.STREAM) {
             node.log().log(
@@ -258,7 +258,7 @@ final class FullSyncs {
             startIfDue();
             return;
         }
-        for (Replica replica : replicas.copy()) {
+        for (ServedReplica replica : replicas.copy()) {
             boolean fits = current.target == SnapshotTarget.FILE || replica.link.eof();
             if (waitsFor(current.contents, replica) && fits) {
                 join(current, replica);
@@ -275,13 +275,13 @@ final class FullSyncs {
         }
     }
 
-    private void join(Snapshot current, Replica replica) {
+    private void join(SyncSnapshot current, ServedReplica replica) {
         Backlog backlog = node.history().backlog();
         if (backlog == null) {
             throw new IllegalStateException("a snapshot without a backlog");
         }
         boolean streamed = current.target == SnapshotTarget.STREAM;
-        replica.enter(streamed ? Replica.State.STREAMED : Replica.State.WAIT_FILE);
+        replica.enter(streamed ? ServedReplica.State.STREAMED : ServedReplica.State.WAIT_FILE);
         replica.cursor = backlog.cursorAt(current.cutOffset());
         current.replicas.add(replica);
         if (!replica.link.bareSync()) {
@@ -293,12 +293,12 @@ final class FullSyncs {
         replicas.report(replica);
     }
 
-    private void cancel(Snapshot current) {
+    private void cancel(SyncSnapshot current) {
         node.store().tell(new ToStore.SnapshotCancel(current.id));
         over(current);
     }
 
-    private void over(Snapshot current) {
+    private void over(SyncSnapshot current) {
         current.over();
         snapshot = null;
         backlogs.unpin();
@@ -308,7 +308,7 @@ final class FullSyncs {
 
     /** Relays a snapshot chunk from the store, or queues it until the snapshot point is known. */
     void chunk(SnapshotChunk chunk) {
-        Snapshot current = snapshot;
+        SyncSnapshot current = snapshot;
         if (current == null || current.id != chunk.snapshotId()) {
             chunk.bytes().release(); // belongs to a cancelled snapshot
         } else if (current.isCut()) {
@@ -319,12 +319,12 @@ final class FullSyncs {
     }
 
     /** Sends a chunk to all replicas. Its credit returns to the store once every replica's write has completed. */
-    private void relay(Snapshot current, ByteBuf bytes) {
-        Snapshot.Chunk chunk = new Snapshot.Chunk(current, bytes.readableBytes(), current.replicas.size());
-        for (Replica replica : current.replicas.toArray(Replica[]::new)) {
+    private void relay(SyncSnapshot current, ByteBuf bytes) {
+        SyncSnapshot.Chunk chunk = new SyncSnapshot.Chunk(current, bytes.readableBytes(), current.replicas.size());
+        for (ServedReplica replica : current.replicas.toArray(ServedReplica[]::new)) {
             replica.chunks.add(chunk);
             replicas.send(replica, bytes.retainedDuplicate()).onSuccess(sent -> {
-                Snapshot.Chunk taken = replica.chunks.poll(); // null if the replica has disconnected
+                SyncSnapshot.Chunk taken = replica.chunks.poll(); // null if the replica has disconnected
                 if (taken != null) {
                     chunkWritten(taken);
                 }
@@ -334,7 +334,7 @@ final class FullSyncs {
     }
 
     /** Records that one more replica no longer needs the chunk, and returns the credit after the last one. */
-    private void chunkWritten(Snapshot.Chunk chunk) {
+    private void chunkWritten(SyncSnapshot.Chunk chunk) {
         if (--chunk.pendingWrites == 0 && snapshot == chunk.snapshot) {
             node.store().tell(new ToStore.SnapshotCredit(chunk.snapshot.id, chunk.bytes));
         }
@@ -344,7 +344,7 @@ final class FullSyncs {
 
     /** Handles the completion or failure of the snapshot. */
     void done(SnapshotDone done) {
-        Snapshot current = snapshot;
+        SyncSnapshot current = snapshot;
         if (current == null || current.id != done.snapshotId()) {
             return;
         }
@@ -361,9 +361,9 @@ final class FullSyncs {
         startIfDue();
     }
 
-    private void fail(Snapshot ended, boolean wasCut, @Nullable String error) {
+    private void fail(SyncSnapshot ended, boolean wasCut, @Nullable String error) {
         node.log().log(WARNING, "Background transfer error: " + error);
-        for (Replica replica : ended.replicas.toArray(Replica[]::new)) {
+        for (ServedReplica replica : ended.replicas.toArray(ServedReplica[]::new)) {
             node.log().log(WARNING, "SYNC failed. BGSAVE child returned an error");
             replicas.close(replica);
         }
@@ -372,19 +372,19 @@ final class FullSyncs {
         }
     }
 
-    private void sendMark(Snapshot ended) {
+    private void sendMark(SyncSnapshot ended) {
         node.log().log(
                 WARNING,
                 "Diskless rdb transfer, done reading from pipe, " + ended.replicas.size() + " replicas still up.");
         node.log().log(INFO, "Background RDB transfer terminated with success");
         Buffer mark = Buffer.buffer(ended.mark.getBytes(StandardCharsets.US_ASCII));
-        for (Replica replica : ended.replicas.toArray(Replica[]::new)) {
+        for (ServedReplica replica : ended.replicas.toArray(ServedReplica[]::new)) {
             replicas.send(replica, mark).onSuccess(sent -> markSent(replica));
         }
     }
 
-    private void markSent(Replica replica) {
-        if (replica.state() != Replica.State.STREAMED) {
+    private void markSent(ServedReplica replica) {
+        if (replica.state() != ServedReplica.State.STREAMED) {
             return; // the replica has disconnected
         }
         node.log().log(
@@ -392,23 +392,23 @@ final class FullSyncs {
                 "Streamed RDB transfer with replica " + replica.name
                         + " succeeded (socket). Waiting for REPLCONF ACK from slave to enable streaming");
         // If an ACK has already arrived, it must be for this transfer, so do not wait for another.
-        synced(replica, replica.ackOffset == 0 ? Replica.State.WAIT_ACK : Replica.State.ONLINE);
+        synced(replica, replica.ackOffset == 0 ? ServedReplica.State.WAIT_ACK : ServedReplica.State.ONLINE);
     }
 
-    private void sendFile(Snapshot ended, @Nullable String path) {
-        for (Replica replica : ended.replicas.toArray(Replica[]::new)) {
+    private void sendFile(SyncSnapshot ended, @Nullable String path) {
+        for (ServedReplica replica : ended.replicas.toArray(ServedReplica[]::new)) {
             if (path == null) {
                 node.log().log(WARNING, "SYNC failed. Can't open/stat DB after BGSAVE: no file");
                 replicas.close(replica);
             } else {
-                replica.enter(Replica.State.SEND_FILE);
+                replica.enter(ServedReplica.State.SEND_FILE);
                 replicas.report(replica);
-                new FileTransfer(node, replicas, replica, done -> synced(done, Replica.State.ONLINE)).begin(path);
+                new FileTransfer(node, replicas, replica, done -> synced(done, ServedReplica.State.ONLINE)).begin(path);
             }
         }
     }
 
-    private void synced(Replica replica, Replica.State next) {
+    private void synced(ServedReplica replica, ServedReplica.State next) {
         if (replica.link.rdbOnly()) {
             node.log().log(
                     INFO,
@@ -420,14 +420,14 @@ final class FullSyncs {
         replica.ackMillis = node.nowMillis();
         replicas.report(replica);
         node.log().log(INFO, "Synchronization with replica " + replica.name + " succeeded");
-        if (next == Replica.State.ONLINE) {
+        if (next == ServedReplica.State.ONLINE) {
             online.accept(replica);
         }
     }
 
     /** Removes a disconnected replica, and cancels the snapshot if no other replica needs it. */
-    void gone(Replica replica) {
-        Snapshot current = snapshot;
+    void gone(ServedReplica replica) {
+        SyncSnapshot current = snapshot;
         if (current != null) {
             current.replicas.remove(replica);
             boolean wanted = current.isCut()

@@ -10,7 +10,7 @@ import dev.vedette.bus.local.ToReplication.SnapshotChunk;
 import dev.vedette.bus.local.ToReplication.SnapshotDone;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.backlog.Backlog;
-import dev.vedette.replication.backlog.History;
+import dev.vedette.replication.backlog.ReplicationHistory;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import io.netty.channel.ChannelOption;
@@ -86,12 +86,12 @@ public final class Primary {
 
     /** Takes over a client connection that sent PSYNC or SYNC, and starts a partial or full sync. */
     public void attach(ReplicaLink link) {
-        Replica replica = new Replica(link, node.context(), node.traffic(), node.nowMillis());
+        ServedReplica replica = new ServedReplica(link, node.context(), node.traffic(), node.nowMillis());
         listen(replica);
         compatibility.beforeSync(replica, () -> admit(replica));
     }
 
-    private void admit(Replica replica) {
+    private void admit(ServedReplica replica) {
         ReplicaLink link = replica.link;
         if (closing) {
             replicas.refuse(replica, "-ERR shutting down\r\n");
@@ -125,7 +125,7 @@ public final class Primary {
     }
 
     /** Tries a partial resync. Returns false if a full sync is needed. */
-    private boolean continues(Replica replica) {
+    private boolean continues(ServedReplica replica) {
         ReplicaLink link = replica.link;
         StreamIdentity mine = node.history().identity();
         Backlog backlog = node.history().backlog();
@@ -159,7 +159,7 @@ public final class Primary {
                 if (backlog == null) {
                     throw new IllegalStateException("a partial resynchronization without a backlog");
                 }
-                replica.enter(Replica.State.ONLINE);
+                replica.enter(ServedReplica.State.ONLINE);
                 replica.ackMillis = node.nowMillis();
                 replica.cursor = backlog.cursorAt(link.offset() - 1);
                 replicas.add(replica);
@@ -196,7 +196,7 @@ public final class Primary {
     }
 
     /**
-     * Sends new stream bytes to the replicas after {@link History#append}.
+     * Sends new stream bytes to the replicas after {@link ReplicationHistory#append}.
      *
      * @param joins false if the stream has a gap, which disconnects all replicas
      */
@@ -214,14 +214,14 @@ public final class Primary {
     }
 
     /**
-     * Handles a change of replication ID (see {@link History#changed}).
+     * Handles a change of replication ID (see {@link ReplicationHistory#changed}).
      *
      * @param continues true if the new ID continues the old history; if false, replicas that already have a stream
      *     position are disconnected
      * @param dropReplicas true to disconnect all replicas, so that they send PSYNC again
      */
     public void historyChanged(boolean continues, boolean dropReplicas) {
-        for (Replica replica : replicas.copy()) {
+        for (ServedReplica replica : replicas.copy()) {
             if (dropReplicas || (!continues && replica.cursor != null)) {
                 replicas.close(replica);
             }
@@ -266,7 +266,7 @@ public final class Primary {
     public void close() {
         closing = true;
         replicas.closing();
-        for (Replica replica : replicas.copy()) {
+        for (ServedReplica replica : replicas.copy()) {
             stream.queueAll(replica);
             replica.write("", node.nowMillis()).onComplete(sent -> replicas.close(replica));
         }
@@ -274,7 +274,7 @@ public final class Primary {
 
     // ------------------------------------------------------------------ commands from replicas
 
-    private void listen(Replica replica) {
+    private void listen(ServedReplica replica) {
         replica.socket()
                 .handler(bytes -> node.context().runOnContext(hop -> read(replica, bytes)))
                 .exceptionHandler(failure -> node.context().runOnContext(hop -> replicas.close(replica)))
@@ -282,7 +282,7 @@ public final class Primary {
                 .resume();
     }
 
-    private void read(Replica replica, Buffer bytes) {
+    private void read(ServedReplica replica, Buffer bytes) {
         if (replica.isGone() || bytes.length() == 0) {
             return;
         }
@@ -304,7 +304,7 @@ public final class Primary {
         }
     }
 
-    private void handleCommand(Replica replica, List<String> words) {
+    private void handleCommand(ServedReplica replica, List<String> words) {
         String name = words.get(0).toLowerCase(Locale.ROOT);
         if (name.equals("replconf") && words.size() >= 3) {
             String option = words.get(1).toLowerCase(Locale.ROOT);
@@ -320,7 +320,7 @@ public final class Primary {
     }
 
     /** Handles {@code REPLCONF ACK offset [FACK offset]}. Replicas with an AOF add FACK with their fsynced offset. */
-    private void acknowledged(Replica replica, List<String> words) {
+    private void acknowledged(ServedReplica replica, List<String> words) {
         try {
             replica.ackOffset = Math.max(replica.ackOffset, Long.parseLong(words.get(2)));
             boolean saves = words.size() > 4 && words.get(3).equalsIgnoreCase("fack");
@@ -332,8 +332,8 @@ public final class Primary {
             node.history().shared(replica.ackOffset);
         }
         replica.ackMillis = node.nowMillis();
-        if (replica.state() == Replica.State.WAIT_ACK) {
-            replica.enter(Replica.State.ONLINE);
+        if (replica.state() == ServedReplica.State.WAIT_ACK) {
+            replica.enter(ServedReplica.State.ONLINE);
             stream.send(replica);
         }
         replicas.report(replica);
@@ -349,16 +349,16 @@ public final class Primary {
             node.store().tell(new ToStore.AppendToStream(PING.copy()));
         }
         seconds++;
-        for (Replica replica : replicas.copy()) {
+        for (ServedReplica replica : replicas.copy()) {
             // Send no keepalive newline during a diskless transfer, where it would corrupt the RDB data.
-            if (replica.state() == Replica.State.WAIT_START || replica.state() == Replica.State.WAIT_FILE) {
+            if (replica.state() == ServedReplica.State.WAIT_START || replica.state() == ServedReplica.State.WAIT_FILE) {
                 replicas.send(replica, "\n");
             }
             dropIfTimedOut(replica, now);
         }
         stream.enforceLimits();
         backlogs.trim();
-        for (Replica replica : replicas.all()) {
+        for (ServedReplica replica : replicas.all()) {
             if (replica.state().hasData()) {
                 replicas.report(replica);
             }
@@ -367,7 +367,7 @@ public final class Primary {
         fullSyncs.startIfDue();
     }
 
-    private void dropIfTimedOut(Replica replica, long now) {
+    private void dropIfTimedOut(ServedReplica replica, long now) {
         long timeoutMillis = config.timeoutSeconds() * 1000L;
         switch (replica.state()) {
             case ONLINE, WAIT_ACK -> {

@@ -18,11 +18,11 @@ final class Replicas {
 
     /** Notified when a replica disconnects. */
     interface Listener {
-        void gone(Replica replica, Replica.State before);
+        void gone(ServedReplica replica, ServedReplica.State before);
     }
 
     private final NodeServices node;
-    private final List<Replica> all = new ArrayList<>();
+    private final List<ServedReplica> all = new ArrayList<>();
     private Listener listener = (replica, before) -> {};
     private boolean closing;
     private long noneSinceMillis;
@@ -40,16 +40,16 @@ final class Replicas {
     /**
      * Returns the live list in connection order. Do not modify it; use {@link #copy} if the loop may close a replica.
      */
-    List<Replica> all() {
+    List<ServedReplica> all() {
         return all;
     }
 
     /** Returns a copy of the list that is safe to iterate while replicas disconnect. */
-    List<Replica> copy() {
+    List<ServedReplica> copy() {
         return List.copyOf(all);
     }
 
-    void add(Replica replica) {
+    void add(ServedReplica replica) {
         all.add(replica);
         report(replica);
     }
@@ -66,16 +66,16 @@ final class Replicas {
 
     // ------------------------------------------------------------------ writing
 
-    Future<Void> send(Replica replica, String line) {
+    Future<Void> send(ServedReplica replica, String line) {
         return send(replica, Buffer.buffer(line.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
-    Future<Void> send(Replica replica, Buffer bytes) {
+    Future<Void> send(ServedReplica replica, Buffer bytes) {
         return send(replica, ((BufferInternal) bytes).getByteBuf());
     }
 
     /** Sends and releases the bytes. Disconnects the replica if the write fails. */
-    Future<Void> send(Replica replica, ByteBuf bytes) {
+    Future<Void> send(ServedReplica replica, ByteBuf bytes) {
         return replica.write(bytes, node.nowMillis()).onComplete(sent -> {
             if (sent.failed()) {
                 close(replica);
@@ -86,7 +86,7 @@ final class Replicas {
     }
 
     /** Sends an error to a replica that has not been added, and closes its connection. */
-    void refuse(Replica replica, String error) {
+    void refuse(ServedReplica replica, String error) {
         replica.write(error, node.nowMillis())
                 .onComplete(sent -> replica.socket().close());
     }
@@ -99,7 +99,7 @@ final class Replicas {
     }
 
     /** Disconnects a replica. The caller logs the reason. */
-    void close(Replica replica) {
+    void close(ServedReplica replica) {
         gone(replica);
         replica.hangUp();
     }
@@ -109,12 +109,12 @@ final class Replicas {
     }
 
     /** Removes a replica whose connection is closed, and notifies the store and the listener. Idempotent. */
-    void gone(Replica replica) {
+    void gone(ServedReplica replica) {
         if (replica.isGone()) {
             return;
         }
-        Replica.State before = replica.state();
-        replica.enter(Replica.State.GONE);
+        ServedReplica.State before = replica.state();
+        replica.enter(ServedReplica.State.GONE);
         node.store().tell(new ToStore.ReplicaGone(replica.link.clientId()));
         if (!all.remove(replica)) {
             return;
@@ -131,7 +131,7 @@ final class Replicas {
     // ------------------------------------------------------------------ reports
 
     /** Reports a replica's status to the store. */
-    void report(Replica replica) {
+    void report(ServedReplica replica) {
         if (replica.isGone()) {
             return;
         }

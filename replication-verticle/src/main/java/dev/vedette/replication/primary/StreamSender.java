@@ -47,9 +47,12 @@ final class StreamSender {
     }
 
     /** Sends as much as the replica's window allows. Write completions send the rest. */
-    void send(Replica replica) {
+    void send(ServedReplica replica) {
         Backlog.Cursor cursor = replica.cursor;
-        if (cursor == null || replica.state() != Replica.State.ONLINE || replica.link.rdbOnly() || replica.pumping) {
+        if (cursor == null
+                || replica.state() != ServedReplica.State.ONLINE
+                || replica.link.rdbOnly()
+                || replica.pumping) {
             return;
         }
         replica.pumping = true;
@@ -63,7 +66,7 @@ final class StreamSender {
         stopAtObstacle(replica, cursor);
     }
 
-    private void stopAtObstacle(Replica replica, Backlog.Cursor cursor) {
+    private void stopAtObstacle(ServedReplica replica, Backlog.Cursor cursor) {
         StreamGate gate = replica.gate;
         Requirement obstacle = gate == null || replica.stopped ? null : gate.obstacleAt(cursor.position());
         if (obstacle != null) {
@@ -77,7 +80,7 @@ final class StreamSender {
     }
 
     /** Returns the number of unsent bytes that the replica can apply. */
-    private long sendable(Replica replica, Backlog.Cursor cursor) {
+    private long sendable(ServedReplica replica, Backlog.Cursor cursor) {
         Backlog backlog = node.history().backlog();
         if (replica.version != null && replica.version.product() == ServerVersion.Product.VEDETTE
                 || cursor.remaining() == 0
@@ -93,27 +96,27 @@ final class StreamSender {
     }
 
     /** Queues the replica's entire remaining stream, ignoring the window. Used at shutdown. */
-    void queueAll(Replica replica) {
+    void queueAll(ServedReplica replica) {
         Backlog.Cursor cursor = replica.cursor;
-        if (cursor != null && replica.state() == Replica.State.ONLINE) {
+        if (cursor != null && replica.state() == ServedReplica.State.ONLINE) {
             while (sendable(replica, cursor) > 0) {
                 queue(replica, cursor);
             }
         }
     }
 
-    private boolean mayQueue(Replica replica, Backlog.Cursor cursor) {
+    private boolean mayQueue(ServedReplica replica, Backlog.Cursor cursor) {
         return replica.unsentBytes() < WINDOW_BYTES && sendable(replica, cursor) > 0;
     }
 
-    private void queue(Replica replica, Backlog.Cursor cursor) {
+    private void queue(ServedReplica replica, Backlog.Cursor cursor) {
         ByteBuf slice = cursor.next((int) Math.min(SLICE_BYTES_MAX, sendable(replica, cursor)));
         if (slice != null) {
             replica.writeStream(slice, node.nowMillis(), failure -> sent(replica, cursor, failure));
         }
     }
 
-    private void sent(Replica replica, Backlog.Cursor cursor, @Nullable Throwable failure) {
+    private void sent(ServedReplica replica, Backlog.Cursor cursor, @Nullable Throwable failure) {
         if (failure != null) {
             replicas.close(replica);
             return;
@@ -135,16 +138,16 @@ final class StreamSender {
         }
         long counted = Math.min(limitedEnd, backlog.end());
         limitedEnd = backlog.end();
-        List<Replica> over = null;
+        List<ServedReplica> over = null;
         for (int i = 0; i < replicas.all().size(); i++) {
-            Replica replica = replicas.all().get(i);
+            ServedReplica replica = replicas.all().get(i);
             if (isOver(replica, counted - replica.neededFrom(backlog.end()))) {
                 over = over == null ? new ArrayList<>() : over;
                 over.add(replica);
             }
         }
         if (over != null) {
-            for (Replica replica : over) {
+            for (ServedReplica replica : over) {
                 node.log().log(
                         WARNING,
                         "Client id=" + replica.link.clientId() + " addr=" + replica.name
@@ -154,7 +157,7 @@ final class StreamSender {
         }
     }
 
-    private boolean isOver(Replica replica, long pending) {
+    private boolean isOver(ServedReplica replica, long pending) {
         // A limit below the backlog size would disconnect a replica right after its partial resync was accepted.
         long hard = Math.max(config.replicaBufferHardBytes(), config.backlogSizeBytes());
         boolean over = config.replicaBufferHardBytes() > 0 && pending >= hard;

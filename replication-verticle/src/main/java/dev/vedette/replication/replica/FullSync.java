@@ -7,6 +7,7 @@ import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
+import dev.vedette.wire.resp.TransferDecoder;
 import io.vertx.core.buffer.Buffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

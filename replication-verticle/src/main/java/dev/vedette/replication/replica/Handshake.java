@@ -3,11 +3,11 @@ package dev.vedette.replication.replica;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.ReplicationConfig;
+import dev.vedette.wire.rdb.ReplicaProfile;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;

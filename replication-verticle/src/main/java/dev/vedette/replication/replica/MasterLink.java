@@ -11,6 +11,7 @@ import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
+import dev.vedette.wire.resp.LineReader;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.security.SecureRandom;

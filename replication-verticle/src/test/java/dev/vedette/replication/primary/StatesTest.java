@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 /** The states of replicas that are served, and of the snapshot that they get. */
 class StatesTest {
 
-    private static Replica.State go(Replica.State... states) {
-        Replica.State at = states[0];
-        for (Replica.State next : List.of(states).subList(1, states.length)) {
+    private static ServedReplica.State go(ServedReplica.State... states) {
+        ServedReplica.State at = states[0];
+        for (ServedReplica.State next : List.of(states).subList(1, states.length)) {
             at = at.to(next);
         }
         return at;
@@ -26,27 +26,35 @@ class StatesTest {
 
     @Test
     void aReplicaFollowsTheStreamAfterEachKindOfSynchronization() {
-        Replica.State online = Replica.State.ONLINE;
-        assertEquals(online, go(Replica.State.WAIT_START, online));
-        assertEquals(online, go(Replica.State.WAIT_START, Replica.State.STREAMED, Replica.State.WAIT_ACK, online));
-        assertEquals(online, go(Replica.State.WAIT_START, Replica.State.WAIT_FILE, Replica.State.SEND_FILE, online));
+        ServedReplica.State online = ServedReplica.State.ONLINE;
+        assertEquals(online, go(ServedReplica.State.WAIT_START, online));
+        assertEquals(
+                online,
+                go(ServedReplica.State.WAIT_START, ServedReplica.State.STREAMED, ServedReplica.State.WAIT_ACK, online));
+        assertEquals(
+                online,
+                go(
+                        ServedReplica.State.WAIT_START,
+                        ServedReplica.State.WAIT_FILE,
+                        ServedReplica.State.SEND_FILE,
+                        online));
     }
 
     @Test
     void aReplicaCanAlwaysGoButOnlyOnce() {
-        for (Replica.State state : Replica.State.values()) {
-            if (state != Replica.State.GONE) {
-                assertEquals(Replica.State.GONE, state.to(Replica.State.GONE));
+        for (ServedReplica.State state : ServedReplica.State.values()) {
+            if (state != ServedReplica.State.GONE) {
+                assertEquals(ServedReplica.State.GONE, state.to(ServedReplica.State.GONE));
             }
         }
-        IllegalStateException twice =
-                assertThrows(IllegalStateException.class, () -> Replica.State.GONE.to(Replica.State.ONLINE));
+        IllegalStateException twice = assertThrows(
+                IllegalStateException.class, () -> ServedReplica.State.GONE.to(ServedReplica.State.ONLINE));
         assertEquals("a replica cannot go from GONE to ONLINE", twice.getMessage());
     }
 
     @Test
     void aSnapshotIsCutOnceAndLetsGoOfWhatCameEarly() {
-        Snapshot snapshot = new Snapshot(1, SnapshotTarget.STREAM, SnapshotContents.ALL);
+        SyncSnapshot snapshot = new SyncSnapshot(1, SnapshotTarget.STREAM, SnapshotContents.ALL);
         ByteBuf early = Unpooled.buffer(1).writeByte(1);
         snapshot.early.add(early);
         assertFalse(snapshot.isCut());

@@ -8,9 +8,9 @@ import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.replication.TestConfig;
-import dev.vedette.replication.backlog.History;
+import dev.vedette.replication.backlog.ReplicationHistory;
 import dev.vedette.replication.bus.StoreClient;
-import dev.vedette.replication.bus.Traffic;
+import dev.vedette.replication.bus.TrafficCounter;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.rdb.RdbSource;
 import io.vertx.core.Context;
@@ -64,8 +64,8 @@ class FullSyncTest {
                 vertx,
                 context,
                 store,
-                new Traffic(store),
-                new History(1024),
+                new TrafficCounter(store),
+                new ReplicationHistory(1024),
                 System.getLogger("test"),
                 () -> 1_700_000_000_000L);
     }

@@ -11,7 +11,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.EntryMergedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
-import dev.vedette.bus.cluster.ClusterBus;
+import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Moment;

@@ -1,7 +1,7 @@
 package dev.vedette.sentinel.clusterport;
 
-import dev.vedette.bus.cluster.ClusterBus;
 import dev.vedette.bus.local.ClusterNode;
+import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.consensus.Carrier;
 import dev.vedette.consensus.ConsensusMember;
 import dev.vedette.controller.HostPort;

@@ -1,6 +1,6 @@
 package dev.vedette.sentinel.control;
 
-import dev.vedette.bus.cluster.ClusterBus;
+import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.controller.Transport;
 import dev.vedette.wire.bus.VoterMessage;
 import io.vertx.core.Context;

@@ -18,8 +18,8 @@ final class Commands {
             t.reply(event.requestId(), new Outcome.Failed("ERR Duplicate master name."));
             return;
         }
-        Master master =
-                Master.created(event.name(), Settings.defaults(t.rules, event.quorum()), event.address(), t.now());
+        Master master = Master.created(
+                event.name(), MasterSettings.defaults(t.rules, event.quorum()), event.address(), t.now());
         t.save();
         t.reply(event.requestId(), OK);
         t.report(Level.WARNING, "+monitor", master, t.name(master) + " quorum " + event.quorum());

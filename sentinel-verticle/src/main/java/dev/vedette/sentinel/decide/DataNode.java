@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record DataNode(
         Address address,
         Link link,
-        Health health,
+        DownState health,
         @Nullable String runId,
         Role role,
         long roleSinceMs,
@@ -44,7 +44,7 @@ public record DataNode(
         return new DataNode(
                 address,
                 Link.created(nowMs),
-                Health.UP,
+                DownState.UP,
                 null,
                 role,
                 nowMs,
@@ -66,7 +66,7 @@ public record DataNode(
         return with(d -> d.link = newLink);
     }
 
-    DataNode with(Health newHealth) {
+    DataNode with(DownState newHealth) {
         return with(d -> d.health = newHealth);
     }
 
@@ -115,7 +115,7 @@ public record DataNode(
     private static final class Draft {
         Address address;
         Link link;
-        Health health;
+        DownState health;
 
         @Nullable
         String runId;

@@ -25,7 +25,7 @@ final class FailureDetection {
         for (int i = 0; i < master.replicas().size(); i++) {
             Replica replica = master.replicas().at(i);
             DataNode node = replica.node();
-            Health health = updatedHealth(t, node.health(), isSilent(t, master, node.link()));
+            DownState health = updatedHealth(t, node.health(), isSilent(t, master, node.link()));
             if (!StepContext.unchanged(health, node.health())) {
                 t.warn(health.down() ? "+sdown" : "-sdown", master, replica);
                 explain(t, health, node, t.name(master, replica));
@@ -37,7 +37,7 @@ final class FailureDetection {
             KnownSentinel sentinel = master.sentinels().at(i);
             Peer peer = t.state.peers().get(sentinel.runId());
             boolean silent = peer != null && peer.link().silentMs(t.now()) > downAfterMs;
-            Health health = updatedHealth(t, sentinel.health(), silent);
+            DownState health = updatedHealth(t, sentinel.health(), silent);
             if (!StepContext.unchanged(health, sentinel.health())) {
                 t.report(Effect.Level.WARNING, health.down() ? "+sdown" : "-sdown", master, t.name(master, sentinel));
                 master = master.with(sentinel.with(health));
@@ -59,7 +59,7 @@ final class FailureDetection {
         boolean withoutData =
                 LostData.isCertain(master) || (node.health().down() && LostData.isAwaitingReplicas(t, master));
         String fault = QuorumFailover.fault(master);
-        Health health =
+        DownState health =
                 updatedHealth(t, node.health(), silent || turnedReplica || rebooting || withoutData || fault != null);
         if (!StepContext.unchanged(health, node.health())) {
             t.warn(health.down() ? "+sdown" : "-sdown", master);
@@ -78,7 +78,7 @@ final class FailureDetection {
     }
 
     /** Logs the cause if a node is down because of an error reply, so that the operator can fix it. */
-    private static void explain(StepContext t, Health health, DataNode node, String name) {
+    private static void explain(StepContext t, DownState health, DataNode node, String name) {
         Event.Pong pingError = node.link().pingError();
         if (health.down() && pingError != null) {
             t.log("The " + name + " " + FailoverViability.describeError(pingError));
@@ -87,7 +87,7 @@ final class FailureDetection {
 
     /** Returns true if down-after has elapsed, or the shorter timeout after a hint that the process has exited. */
     private static boolean isSilent(StepContext t, Master master, Link link) {
-        Settings settings = master.settings();
+        MasterSettings settings = master.settings();
         return link.silentMs(t.now()) > settings.downAfterMs()
                 || (settings.hintMs() > 0 && link.goneForMs(t.now()) > settings.hintMs());
     }
@@ -97,7 +97,7 @@ final class FailureDetection {
         long nextMs = Long.MAX_VALUE;
         for (int i = 0; i < t.state.masters().size(); i++) {
             Master master = t.state.masters().at(i);
-            Settings settings = master.settings();
+            MasterSettings settings = master.settings();
             Link link = master.node().link();
             if (master.node().health().down()) {
                 continue;
@@ -114,7 +114,7 @@ final class FailureDetection {
         return Math.max(1, nextMs);
     }
 
-    private static Health updatedHealth(StepContext t, Health before, boolean down) {
+    private static DownState updatedHealth(StepContext t, DownState before, boolean down) {
         if (down == before.down()) {
             return before;
         }

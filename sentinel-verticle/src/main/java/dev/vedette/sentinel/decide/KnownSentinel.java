@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record KnownSentinel(
         String runId,
         Address address,
-        Health health,
+        DownState health,
         long heardMs,
         long heardCurrentEpoch,
         long heardConfigEpoch,
@@ -43,10 +43,10 @@ public record KnownSentinel(
 
     static KnownSentinel created(String runId, Address address, long nowMs) {
         return new KnownSentinel(
-                runId, address, Health.UP, nowMs, 0, 0, null, NEVER, NEVER, false, NEVER, NEVER, null, 0, NEVER);
+                runId, address, DownState.UP, nowMs, 0, 0, null, NEVER, NEVER, false, NEVER, NEVER, null, 0, NEVER);
     }
 
-    KnownSentinel with(Health newHealth) {
+    KnownSentinel with(DownState newHealth) {
         return with(d -> d.health = newHealth);
     }
 
@@ -111,7 +111,7 @@ public record KnownSentinel(
     private static final class Draft {
         String runId;
         Address address;
-        Health health;
+        DownState health;
         long heardMs;
         long heardCurrentEpoch;
         long heardConfigEpoch;

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Master(
         String name,
-        Settings settings,
+        MasterSettings settings,
         DataNode node,
         long configEpoch,
         Vote vote,
-        Health down,
+        DownState down,
         long rebootSinceMs,
         Roster<Address, Replica> replicas,
         Roster<String, KnownSentinel> sentinels,
@@ -37,19 +37,19 @@ public record Master(
         @Nullable PreviousFailover previousFailover,
         @Nullable QuorumView quorum) {
 
-    static Master created(String name, Settings settings, Address address, long nowMs) {
+    static Master created(String name, MasterSettings settings, Address address, long nowMs) {
         return created(name, settings, DataNode.created(address, Info.Role.MASTER, nowMs), 0, new Vote(null, 0));
     }
 
     /** Creates a master with no known replicas, sentinels or failover history. */
-    static Master created(String name, Settings settings, DataNode node, long configEpoch, Vote vote) {
+    static Master created(String name, MasterSettings settings, DataNode node, long configEpoch, Vote vote) {
         return new Master(
                 name,
                 settings,
                 node,
                 configEpoch,
                 vote,
-                Health.UP,
+                DownState.UP,
                 Moment.NEVER,
                 Roster.by(Replica::address),
                 Roster.by(KnownSentinel::runId),
@@ -98,7 +98,7 @@ public record Master(
         return replica == null ? this : with(replica.with(changed));
     }
 
-    Master with(Settings newSettings) {
+    Master with(MasterSettings newSettings) {
         return with(d -> d.settings = newSettings);
     }
 
@@ -114,7 +114,7 @@ public record Master(
         return with(d -> d.vote = newVote);
     }
 
-    Master with(Health objectively) {
+    Master with(DownState objectively) {
         return with(d -> d.down = objectively);
     }
 
@@ -180,11 +180,11 @@ public record Master(
     /** Mutable builder for modified copies of this record. */
     private static final class Draft {
         final String name;
-        Settings settings;
+        MasterSettings settings;
         DataNode node;
         long configEpoch;
         Vote vote;
-        Health down;
+        DownState down;
         long rebootSinceMs;
         Roster<Address, Replica> replicas;
         Roster<String, KnownSentinel> sentinels;

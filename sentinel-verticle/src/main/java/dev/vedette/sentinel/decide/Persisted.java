@@ -31,7 +31,7 @@ public record Persisted(String myId, long currentEpoch, List<Entry> masters) {
      */
     public record Entry(
             String name,
-            Settings settings,
+            MasterSettings settings,
             Address address,
             long configEpoch,
             long leaderEpoch,

@@ -93,7 +93,7 @@ final class Selection {
 
     /** Returns true if another candidate has a higher offset and lost its master link much later, or still has it. */
     private static boolean isOutdated(StepContext t, Master master, Replica replica) {
-        Health health = master.node().health();
+        DownState health = master.node().health();
         long missedMs = health.down() ? t.at.since(health.downSinceMs()) : 0;
         for (Replica other : master.replicas()) {
             long bearableMs = Math.max(missedMs, other.reported().linkDownMs());

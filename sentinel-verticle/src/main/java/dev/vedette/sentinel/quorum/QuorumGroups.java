@@ -1,6 +1,6 @@
 package dev.vedette.sentinel.quorum;
 
-import dev.vedette.bus.cluster.ClusterBus;
+import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.controller.group.GroupCommands;
 import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.sentinel.control.BusCarrier;

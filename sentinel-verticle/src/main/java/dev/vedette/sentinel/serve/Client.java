@@ -29,8 +29,8 @@ final class Client implements AclClient {
     private final Outlet outlet;
     private final LongSupplier clockMs;
     private final long createdMs;
-    private final Deque<Call> waiting = new ArrayDeque<>();
-    private final IdentityHashMap<Call, List<Reply>> ready = new IdentityHashMap<>();
+    private final Deque<SentinelCall> waiting = new ArrayDeque<>();
+    private final IdentityHashMap<SentinelCall, List<Reply>> ready = new IdentityHashMap<>();
     private Buffer outgoing = Buffer.buffer();
 
     private final Set<String> channels = new LinkedHashSet<>();
@@ -185,14 +185,14 @@ final class Client implements AclClient {
         flush();
     }
 
-    void expect(Call call) {
+    void expect(SentinelCall call) {
         waiting.add(call);
     }
 
-    void answered(Call call, List<Reply> answers) {
+    void answered(SentinelCall call, List<Reply> answers) {
         ready.put(call, answers);
         while (true) {
-            @Nullable Call head = waiting.peek();
+            @Nullable SentinelCall head = waiting.peek();
             @Nullable List<Reply> next = head == null ? null : ready.remove(head);
             if (next == null) {
                 break;

@@ -7,7 +7,7 @@ import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.NO_AUTH;
 import static dev.vedette.commands.CommandFlag.STALE;
-import static dev.vedette.sentinel.serve.Command.command;
+import static dev.vedette.sentinel.serve.SentinelCommand.command;
 
 import dev.vedette.acl.Login;
 import dev.vedette.commands.AclCategory;
@@ -40,9 +40,9 @@ final class ConnectionFamily {
         this.login = new Login(server.acl());
     }
 
-    List<Command> commands() {
+    List<SentinelCommand> commands() {
         return List.of(
-                Command.of(login.auth(), Call::client),
+                SentinelCommand.of(login.auth(), SentinelCall::client),
                 command("hello", "Selects the protocol version and returns server information.")
                         .since("6.0.0")
                         .group("connection")
@@ -64,8 +64,8 @@ final class ConnectionFamily {
                         .sub(clientCommands()));
     }
 
-    private Command[] clientCommands() {
-        return new Command[] {
+    private SentinelCommand[] clientCommands() {
+        return new SentinelCommand[] {
             about("caching", "Controls key tracking for the next command.", "6.0.0", 3, ALWAYS)
                     .runs(call -> call.answer(ReplyValues.error(
                             "CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
@@ -82,7 +82,7 @@ final class ConnectionFamily {
                             2,
                             ALWAYS)
                     .runs(call -> call.answer(new Reply.Int(-1))),
-            Command.help(
+            SentinelCommand.help(
                             "client",
                             "5.0.0",
                             "GETNAME",
@@ -136,7 +136,7 @@ final class ConnectionFamily {
         };
     }
 
-    private static Command about(String name, String summary, String since, int arity, CommandFlag... flags) {
+    private static SentinelCommand about(String name, String summary, String since, int arity, CommandFlag... flags) {
         return command(name, summary)
                 .since(since)
                 .group("connection")
@@ -164,7 +164,7 @@ final class ConnectionFamily {
 
     // ------------------------------------------------------------------ the calling connection
 
-    private void hello(Call call) {
+    private void hello(SentinelCall call) {
         Client client = call.client();
         Login.Hello hello = login.hello(client, call.args());
         if (hello.error() != null) {
@@ -184,7 +184,7 @@ final class ConnectionFamily {
                 .build());
     }
 
-    private static void ping(Call call) {
+    private static void ping(SentinelCall call) {
         if (call.size() > 2) {
             call.answer(new Reply.Error(Errors.arity("ping")));
         } else if (call.client().onlySubscribes()) {
@@ -195,7 +195,7 @@ final class ConnectionFamily {
         }
     }
 
-    private static void setName(Call call) {
+    private static void setName(SentinelCall call) {
         boolean valid = ByteText.isPrintable(call.word(2));
         if (valid) {
             call.client().rename(call.word(2));
@@ -203,7 +203,7 @@ final class ConnectionFamily {
         call.answer(valid ? ReplyValues.OK : new Reply.Error(Errors.CLIENT_NAME));
     }
 
-    private static void setInfo(Call call) {
+    private static void setInfo(SentinelCall call) {
         String attribute = ByteText.lower(call.word(2));
         if (!isOneOf(attribute, "lib-name", "lib-ver")) {
             call.answer(ReplyValues.error("Unrecognized option '" + call.word(2) + "'"));
@@ -215,7 +215,7 @@ final class ConnectionFamily {
         }
     }
 
-    private static void reply(Call call) {
+    private static void reply(SentinelCall call) {
         switch (call.word(2).toLowerCase(Locale.ROOT)) {
             case "on" -> {
                 call.client().reply(Client.ReplyMode.ON);
@@ -237,7 +237,7 @@ final class ConnectionFamily {
 
     // ------------------------------------------------------------------ other connections
 
-    private void list(Call call) {
+    private void list(SentinelCall call) {
         Predicate<Client> wanted = client -> true;
         if (call.size() == 4 && call.word(2).equalsIgnoreCase("type")) {
             @Nullable String type = typeOf(call.word(3));
@@ -273,7 +273,7 @@ final class ConnectionFamily {
         };
     }
 
-    private void kill(Call call) {
+    private void kill(SentinelCall call) {
         if (call.size() == 3) {
             Optional<Client> found = server.clients().stream()
                     .filter(client -> client.address().equals(call.word(2)))

@@ -5,7 +5,7 @@ import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.PUBSUB;
 import static dev.vedette.commands.CommandFlag.STALE;
-import static dev.vedette.sentinel.serve.Command.command;
+import static dev.vedette.sentinel.serve.SentinelCommand.command;
 
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.ReplyValues;
@@ -27,28 +27,28 @@ final class PubSubFamily {
         this.access = access;
     }
 
-    List<Command> commands() {
+    List<SentinelCommand> commands() {
         return List.of(
                 command("publish", "Delivers a hello message from another sentinel.")
                         .since("2.0.0")
                         .group("pubsub")
                         .arity(3)
                         .flags(PUBSUB, LOADING, STALE, FAST)
-                        .channels(Command.Channels.FIRST)
+                        .channels(SentinelCommand.Channels.FIRST)
                         .runs(this::publish),
                 command("subscribe", "Subscribes to sentinel events by type.")
                         .since("2.0.0")
                         .group("pubsub")
                         .arity(-2)
                         .flags(FLAGS)
-                        .channels(Command.Channels.ALL)
+                        .channels(SentinelCommand.Channels.ALL)
                         .runs(call -> subscribe(call, "subscribe", call.client().channels())),
                 command("psubscribe", "Subscribes to sentinel events whose type matches a pattern.")
                         .since("2.0.0")
                         .group("pubsub")
                         .arity(-2)
                         .flags(FLAGS)
-                        .channels(Command.Channels.ALL_PATTERNS)
+                        .channels(SentinelCommand.Channels.ALL_PATTERNS)
                         .runs(call ->
                                 subscribe(call, "psubscribe", call.client().patterns())),
                 command("unsubscribe", "Unsubscribes from event types.")
@@ -67,7 +67,7 @@ final class PubSubFamily {
                                 unsubscribe(call, "punsubscribe", call.client().patterns())));
     }
 
-    private void publish(Call call) {
+    private void publish(SentinelCall call) {
         if (!call.word(1).equals(Hello.CHANNEL)) {
             call.answer(ReplyValues.error("Only HELLO messages are accepted by Sentinel instances."));
             return;
@@ -77,7 +77,7 @@ final class PubSubFamily {
         call.answer(new Reply.Int(1));
     }
 
-    private static void subscribe(Call call, String kind, Set<String> to) {
+    private static void subscribe(SentinelCall call, String kind, Set<String> to) {
         List<String> wanted = call.words().subList(1, call.size());
 
         List<Reply> answers = new ArrayList<>();
@@ -88,7 +88,7 @@ final class PubSubFamily {
         call.answer(answers);
     }
 
-    private static void unsubscribe(Call call, String kind, Set<String> from) {
+    private static void unsubscribe(SentinelCall call, String kind, Set<String> from) {
         List<String> ended = call.size() > 1 ? call.words().subList(1, call.size()) : List.copyOf(from);
         List<Reply> answers = new ArrayList<>();
         for (String channel : ended) {
@@ -101,7 +101,7 @@ final class PubSubFamily {
         call.answer(answers);
     }
 
-    private static Reply confirmation(Call call, String kind, Reply channel) {
+    private static Reply confirmation(SentinelCall call, String kind, Reply channel) {
         return new Reply.Push(List.of(
                 ReplyValues.text(kind), channel, new Reply.Int(call.client().subscriptions())));
     }

@@ -22,13 +22,13 @@ final class QuorumCommands {
         this.access = access;
     }
 
-    void voter(Call call) {
+    void voter(SentinelCall call) {
         access.quorum()
                 .receive(call.word(2), Buffer.buffer(ByteText.bytes(call.word(3))))
                 .onComplete(reply -> call.answer(new Reply.Bulk(reply.getBytes())), failure -> fail(call, failure));
     }
 
-    void quorum(Call call) {
+    void quorum(SentinelCall call) {
         Master master = access.state().masters().get(call.word(3));
         if (master == null) {
             call.answer(ReplyValues.error("No such master with that name"));
@@ -64,7 +64,7 @@ final class QuorumCommands {
         if (words.size() != 2) {
             return Future.failedFuture(SYNTAX);
         }
-        Optional<Long> port = Arguments.integer(words.get(1)).filter(number -> number > 0 && number <= 65535);
+        Optional<Long> port = SentinelArguments.integer(words.get(1)).filter(number -> number > 0 && number <= 65535);
         if (port.isEmpty()) {
             return Future.failedFuture("Invalid port");
         }
@@ -72,7 +72,7 @@ final class QuorumCommands {
         return access.locate(words.getFirst(), number).map(found -> found.orElse(Address.of(words.getFirst(), number)));
     }
 
-    private static void fail(Call call, Throwable failure) {
+    private static void fail(SentinelCall call, Throwable failure) {
         call.answer(ReplyValues.error(String.valueOf(failure.getMessage()).replaceAll("[\r\n]", " ")));
     }
 

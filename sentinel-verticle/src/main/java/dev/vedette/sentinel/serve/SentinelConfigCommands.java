@@ -25,7 +25,7 @@ final class SentinelConfigCommands {
         this.access = access;
     }
 
-    void config(Call call) {
+    void config(SentinelCall call) {
         if (call.word(2).equalsIgnoreCase("set") && call.size() >= 5) {
             configSet(call);
         } else if (call.word(2).equalsIgnoreCase("get") && call.size() >= 4) {
@@ -49,7 +49,7 @@ final class SentinelConfigCommands {
         return options;
     }
 
-    private void configGet(Call call, List<String> patterns) {
+    private void configGet(SentinelCall call, List<String> patterns) {
         ReplyValues.Fields fields = new ReplyValues.Fields();
         options().forEach((name, value) -> {
             if (patterns.stream().anyMatch(pattern -> Glob.matches(pattern, name, true))) {
@@ -60,7 +60,7 @@ final class SentinelConfigCommands {
     }
 
     /** Applies all pairs or none. */
-    private void configSet(Call call) {
+    private void configSet(SentinelCall call) {
         SentinelSettings settings = access.settings();
         Map<String, String> given = new HashMap<>();
         for (int i = 3; i < call.size(); i += 2) {
@@ -78,8 +78,8 @@ final class SentinelConfigCommands {
                 call.answer(ReplyValues.error("Duplicate argument '" + call.word(i) + "' to SENTINEL CONFIG SET"));
                 return;
             }
-            if (option.equals("announce-ip") && Arguments.hasControlCharacters(value)) {
-                call.answer(Arguments.controlCharactersIn("'announce-ip'"));
+            if (option.equals("announce-ip") && SentinelArguments.hasControlCharacters(value)) {
+                call.answer(SentinelArguments.controlCharactersIn("'announce-ip'"));
                 return;
             }
             Optional<SentinelSettings> changed = changed(settings, option, value);
@@ -101,11 +101,11 @@ final class SentinelConfigCommands {
     /** Returns the settings with one option changed, or empty if the value is invalid. */
     private static Optional<SentinelSettings> changed(SentinelSettings settings, String option, String value) {
         return switch (option) {
-            case "resolve-hostnames" -> Arguments.yesOrNo(value).map(settings::resolvingHostnames);
-            case "announce-hostnames" -> Arguments.yesOrNo(value).map(settings::announcingHostnames);
+            case "resolve-hostnames" -> SentinelArguments.yesOrNo(value).map(settings::resolvingHostnames);
+            case "announce-hostnames" -> SentinelArguments.yesOrNo(value).map(settings::announcingHostnames);
             case "announce-ip" -> Optional.of(settings.announcingIp(value));
             case "announce-port" ->
-                Arguments.integer(value)
+                SentinelArguments.integer(value)
                         .filter(port -> port >= 0 && port <= 65535)
                         .map(port -> settings.announcingPort(port.intValue()));
             case "sentinel-user" ->
@@ -121,7 +121,7 @@ final class SentinelConfigCommands {
         };
     }
 
-    void debug(Call call) {
+    void debug(SentinelCall call) {
         if (call.size() == 2) {
             showTimers(call);
             return;
@@ -133,7 +133,7 @@ final class SentinelConfigCommands {
                         ReplyValues.error("Unknown option or number of arguments for SENTINEL DEBUG '" + timer + "'"));
                 return;
             }
-            Optional<Long> ms = Arguments.integer(call.word(i + 1)).filter(n -> n > 0);
+            Optional<Long> ms = SentinelArguments.integer(call.word(i + 1)).filter(n -> n > 0);
             @Nullable Rules changed = ms.isEmpty() ? null : access.rules().withTimer(timer, ms.get());
             if (changed == null) {
                 call.answer(ReplyValues.error(
@@ -145,7 +145,7 @@ final class SentinelConfigCommands {
         call.answer(ReplyValues.OK);
     }
 
-    private void showTimers(Call call) {
+    private void showTimers(SentinelCall call) {
         Rules rules = access.rules();
         call.answer(new ReplyValues.Fields()
                 .put("INFO-PERIOD", rules.infoPeriodMs())

@@ -1,7 +1,7 @@
 package dev.vedette.sentinel.serve;
 
 import static dev.vedette.commands.CommandFlag.ADMIN;
-import static dev.vedette.sentinel.serve.Command.command;
+import static dev.vedette.sentinel.serve.SentinelCommand.command;
 
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.ReplyValues;
@@ -43,7 +43,7 @@ final class SentinelFamily {
         this.quorum = new QuorumCommands(access);
     }
 
-    List<Command> commands() {
+    List<SentinelCommand> commands() {
         return List.of(command("sentinel", "Inspects and manages the monitored masters.")
                 .since("2.8.4")
                 .group("sentinel")
@@ -112,7 +112,7 @@ final class SentinelFamily {
                                 .runs(quorum::voter)));
     }
 
-    private static Command about(String name, String summary, int arity) {
+    private static SentinelCommand about(String name, String summary, int arity) {
         return command(name, summary)
                 .since("2.8.4")
                 .group("sentinel")
@@ -120,7 +120,7 @@ final class SentinelFamily {
                 .flags(ADMIN);
     }
 
-    private void ofMaster(Call call, Consumer<Master> then) {
+    private void ofMaster(SentinelCall call, Consumer<Master> then) {
         @Nullable Master master = access.state().masters().get(call.word(2));
         if (master == null) {
             call.answer(ReplyValues.error("No such master with that name"));
@@ -131,18 +131,18 @@ final class SentinelFamily {
 
     // ------------------------------------------------------------------ queries
 
-    private void master(Call call) {
+    private void master(SentinelCall call) {
         ofMaster(call, master -> call.answer(new InstanceReplies(access).master(master)));
     }
 
-    private void masters(Call call) {
+    private void masters(SentinelCall call) {
         List<Reply> all = new ArrayList<>();
         InstanceReplies replies = new InstanceReplies(access);
         access.state().masters().forEach(master -> all.add(replies.master(master)));
         call.answer(new Reply.Array(all));
     }
 
-    private void replicas(Call call, Master master) {
+    private void replicas(SentinelCall call, Master master) {
         List<Reply> all = new ArrayList<>();
         InstanceReplies replies = new InstanceReplies(access);
         for (Replica replica : master.replicas()) {
@@ -153,14 +153,14 @@ final class SentinelFamily {
         call.answer(new Reply.Array(all));
     }
 
-    private void sentinels(Call call, Master master) {
+    private void sentinels(SentinelCall call, Master master) {
         List<Reply> all = new ArrayList<>();
         InstanceReplies replies = new InstanceReplies(access);
         master.sentinels().forEach(sentinel -> all.add(replies.sentinel(master, sentinel)));
         call.answer(new Reply.Array(all));
     }
 
-    private void masterAddress(Call call) {
+    private void masterAddress(SentinelCall call) {
         @Nullable Master master = access.state().masters().get(call.word(2));
         if (master == null) {
             call.answer(ReplyValues.NULL_LIST);
@@ -170,12 +170,12 @@ final class SentinelFamily {
         call.answer(ReplyValues.texts(List.of(address.shown(access.rules()), String.valueOf(address.port()))));
     }
 
-    private void checkQuorum(Call call, Master master) {
+    private void checkQuorum(SentinelCall call, Master master) {
         Quorum quorum = Quorum.of(access.state(), master);
         call.answer(quorum.reached() ? new Reply.Simple(quorum.message()) : new Reply.Error(quorum.message()));
     }
 
-    private void infoCache(Call call) {
+    private void infoCache(SentinelCall call) {
         Map<String, Master> wanted = new LinkedHashMap<>();
         for (String name : call.words().subList(2, call.size())) {
             @Nullable Master master = access.state().masters().get(name);
@@ -201,7 +201,7 @@ final class SentinelFamily {
                 info.<Reply>map(Reply.Bulk::of).orElse(ReplyValues.NULL));
     }
 
-    private void pendingScripts(Call call) {
+    private void pendingScripts(SentinelCall call) {
         List<Reply> all = new ArrayList<>();
         for (SentinelAccess.Script script : access.scripts()) {
             all.add(new ReplyValues.Fields()
@@ -217,7 +217,7 @@ final class SentinelFamily {
 
     // ------------------------------------------------------------------ commands that change state
 
-    private void failover(Call call) {
+    private void failover(SentinelCall call) {
         if (call.size() > 4) {
             call.answer(new Reply.Error(Errors.arity("sentinel|failover")));
         } else if (call.size() == 4 && !call.word(3).equalsIgnoreCase("coordinated")) {
@@ -228,9 +228,9 @@ final class SentinelFamily {
         }
     }
 
-    private void isMasterDown(Call call) {
-        Optional<Long> port = Arguments.integer(call.word(3));
-        Optional<Long> epoch = Arguments.integer(call.word(4));
+    private void isMasterDown(SentinelCall call) {
+        Optional<Long> port = SentinelArguments.integer(call.word(3));
+        Optional<Long> epoch = SentinelArguments.integer(call.word(4));
         if (port.isEmpty() || epoch.isEmpty()) {
             call.answer(ReplyValues.error(NOT_AN_INTEGER));
             return;
@@ -258,17 +258,17 @@ final class SentinelFamily {
                 .onComplete(located -> then.accept(located.succeeded() ? located.result() : Optional.empty()));
     }
 
-    private void monitor(Call call) {
-        Optional<Long> quorum = Arguments.integer(call.word(5));
-        Optional<Long> port = Arguments.integer(call.word(4));
+    private void monitor(SentinelCall call) {
+        Optional<Long> quorum = SentinelArguments.integer(call.word(5));
+        Optional<Long> port = SentinelArguments.integer(call.word(4));
         if (quorum.isEmpty()) {
             call.answer(ReplyValues.error("Invalid quorum"));
         } else if (port.isEmpty()) {
             call.answer(ReplyValues.error("Invalid port"));
         } else if (quorum.get() <= 0) {
             call.answer(ReplyValues.error("Quorum must be 1 or greater."));
-        } else if (Arguments.hasControlCharacters(call.word(2))) {
-            call.answer(Arguments.controlCharactersIn("Master name"));
+        } else if (SentinelArguments.hasControlCharacters(call.word(2))) {
+            call.answer(SentinelArguments.controlCharactersIn("Master name"));
         } else {
             boolean validPort = port.get() >= 0 && port.get() <= 65535;
             int quorumCount = (int) Math.min(quorum.get(), Integer.MAX_VALUE);
@@ -287,7 +287,7 @@ final class SentinelFamily {
         }
     }
 
-    private void reset(Call call) {
+    private void reset(SentinelCall call) {
         List<String> names = new ArrayList<>();
         for (Master master : access.state().masters()) {
             if (Glob.matches(call.word(2), master.name(), false)) {
@@ -297,7 +297,7 @@ final class SentinelFamily {
         StateMachineRequests.ask(access, call, (at, id) -> new Event.Reset(at, id, names));
     }
 
-    private void simulateFailure(Call call) {
+    private void simulateFailure(SentinelCall call) {
         Set<State.SimulatedFailure> failures = EnumSet.noneOf(State.SimulatedFailure.class);
         for (String word : call.words().subList(2, call.size())) {
             switch (word.toLowerCase(Locale.ROOT)) {
@@ -316,8 +316,8 @@ final class SentinelFamily {
         StateMachineRequests.ask(access, call, (at, id) -> new Event.SimulateFailure(at, id, failures));
     }
 
-    private static Command help() {
-        return Command.help(
+    private static SentinelCommand help() {
+        return SentinelCommand.help(
                         "sentinel",
                         "6.2.0",
                         "CKQUORUM <master-name>",

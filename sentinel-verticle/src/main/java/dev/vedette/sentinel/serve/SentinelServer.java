@@ -57,7 +57,7 @@ public final class SentinelServer {
     private final @Nullable Encryption encryption;
     private final Logger log;
     private final ServerContext context;
-    private final CommandTable<Command> table;
+    private final CommandTable<SentinelCommand> table;
     private final Acl acl;
     private final ServerFamily server;
     private final ServerContext.Counters counters;
@@ -99,7 +99,7 @@ public final class SentinelServer {
                 server.commands(),
                 new ConnectionFamily(context).commands(),
                 new PubSubFamily(access).commands(),
-                List.of(Command.of(new AclCommands(acl).command(), Call::client)),
+                List.of(SentinelCommand.of(new AclCommands(acl).command(), SentinelCall::client)),
                 new SentinelFamily(access).commands()));
     }
 
@@ -278,7 +278,7 @@ public final class SentinelServer {
 
     private void run(Client client, List<String> words) {
         counters.commands++;
-        Call call = Call.by(client, words);
+        SentinelCall call = SentinelCall.by(client, words);
         String name = words.getFirst().toLowerCase(Locale.ROOT);
         if (name.equals("quit")) {
             call.answer(ReplyValues.OK);
@@ -286,14 +286,14 @@ public final class SentinelServer {
             return;
         }
         Args args = call.args();
-        Command command = table.resolve(args);
+        SentinelCommand command = table.resolve(args);
         if (command == null) {
-            Command container = table.find(args);
+            SentinelCommand container = table.find(args);
             reject(call, container == null ? Errors.unknownCommand(args) : Errors.unknownSubcommand(args, container));
             return;
         }
         client.recordCommand(command.fullName(), access.nowMs());
-        Consumer<Call> handler = command.handler();
+        Consumer<SentinelCall> handler = command.handler();
         if (handler == null || !command.takes(args.count())) {
             reject(call, Errors.arity(command.fullName()));
             return;
@@ -311,12 +311,12 @@ public final class SentinelServer {
         }
     }
 
-    private void reject(Call call, String error) {
+    private void reject(SentinelCall call, String error) {
         counters.errorReplies++;
         call.answer(ReplyValues.errorWithCode(error));
     }
 
-    private @Nullable String refusal(Client client, Command command, Args args) {
+    private @Nullable String refusal(Client client, SentinelCommand command, Args args) {
         if (!client.isAuthenticated() && !command.has(CommandFlag.NO_AUTH)) {
             return Errors.NOAUTH;
         }

@@ -34,7 +34,7 @@ final class SentinelSet {
     }
 
     /** Executes the command. The caller has checked that the master exists. */
-    void set(Call call) {
+    void set(SentinelCall call) {
         List<Setting> settings = new ArrayList<>();
         int next = 3;
         while (next < call.size()) {
@@ -72,8 +72,8 @@ final class SentinelSet {
         if (from.isEmpty() || to.isEmpty()) {
             return invalidArgument(to.isEmpty() ? to : from, option);
         }
-        if (Arguments.hasControlCharacters(from + to)) {
-            return Arguments.controlCharactersIn("rename-command arguments");
+        if (SentinelArguments.hasControlCharacters(from + to)) {
+            return SentinelArguments.controlCharactersIn("rename-command arguments");
         }
         settings.add(new Setting.RenameCommand(from, to));
         return null;
@@ -81,7 +81,7 @@ final class SentinelSet {
 
     /** Validates an option and adds it to the list. Returns the error reply, or null on success. */
     private @Nullable Reply option(String option, String value, List<Setting> settings) {
-        Optional<Long> number = Arguments.integer(value);
+        Optional<Long> number = SentinelArguments.integer(value);
         @Nullable
         Setting setting = switch (option.toLowerCase(Locale.ROOT)) {
             case "down-after-milliseconds" ->
@@ -101,7 +101,9 @@ final class SentinelSet {
             case "down-after-hint-milliseconds" ->
                 number.filter(n -> n >= 0).map(Setting.DownAfterHint::new).orElse(null);
             case "failover-emptied-master" ->
-                Arguments.yesOrNo(value).map(Setting.FailoverEmptied::new).orElse(null);
+                SentinelArguments.yesOrNo(value)
+                        .map(Setting.FailoverEmptied::new)
+                        .orElse(null);
             case "notification-script" -> new Setting.NotificationScript(value);
             case "client-reconfig-script" -> new Setting.ClientReconfigScript(value);
             case "auth-user" -> new Setting.AuthUser(value);
@@ -127,8 +129,9 @@ final class SentinelSet {
         if (access.settings().denyScriptsReconfig()) {
             return ReplyValues.error(SCRIPTS_DENIED);
         }
-        if (Arguments.hasControlCharacters(path)) {
-            return Arguments.controlCharactersIn(notification ? "notification-script" : "client-reconfig-script");
+        if (SentinelArguments.hasControlCharacters(path)) {
+            return SentinelArguments.controlCharactersIn(
+                    notification ? "notification-script" : "client-reconfig-script");
         }
         if (!path.isEmpty() && !access.isExecutable(path)) {
             return ReplyValues.error((notification ? "Notification script" : "Client reconfiguration script")

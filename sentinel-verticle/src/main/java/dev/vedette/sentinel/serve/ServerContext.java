@@ -25,7 +25,7 @@ final class ServerContext {
         long bytesIn;
     }
 
-    private final CommandTable<Command> table = new CommandTable<>();
+    private final CommandTable<SentinelCommand> table = new CommandTable<>();
     private final Counters counters = new Counters();
     private final Map<Long, Client> clients = new LinkedHashMap<>();
     private final Acl acl;
@@ -56,7 +56,7 @@ final class ServerContext {
         }
     }
 
-    CommandTable<Command> table() {
+    CommandTable<SentinelCommand> table() {
         return table;
     }
 

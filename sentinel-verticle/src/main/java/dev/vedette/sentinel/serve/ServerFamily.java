@@ -8,7 +8,7 @@ import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.NO_MULTI;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.sentinel.decide.Moment.NEVER;
-import static dev.vedette.sentinel.serve.Command.command;
+import static dev.vedette.sentinel.serve.SentinelCommand.command;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.CommandCommands;
@@ -67,7 +67,7 @@ final class ServerFamily {
         return HexFormat.of().formatHex(id);
     }
 
-    List<Command> commands() {
+    List<SentinelCommand> commands() {
         return List.of(
                 command("info", "Returns information about the sentinel and its monitored masters.")
                         .arity(-1)
@@ -86,18 +86,18 @@ final class ServerFamily {
                         .arity(-1)
                         .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
                         .runs(this::shutdown),
-                Command.of(new CommandCommands(server.table()).command(), Call::client));
+                SentinelCommand.of(new CommandCommands(server.table()).command(), SentinelCall::client));
     }
 
     // ------------------------------------------------------------------ ROLE, SHUTDOWN
 
-    private void role(Call call) {
+    private void role(SentinelCall call) {
         List<String> names = new ArrayList<>();
         access.state().masters().forEach(master -> names.add(master.name()));
         call.answer(Reply.Array.of(ReplyValues.text("sentinel"), ReplyValues.texts(names)));
     }
 
-    private void shutdown(Call call) {
+    private void shutdown(SentinelCall call) {
         Set<String> words = new LinkedHashSet<>();
         for (String word : call.words().subList(1, call.size())) {
             words.add(word.toLowerCase(Locale.ROOT));

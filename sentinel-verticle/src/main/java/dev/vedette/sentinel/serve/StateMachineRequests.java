@@ -12,7 +12,7 @@ final class StateMachineRequests {
     private StateMachineRequests() {}
 
     /** Submits the request and replies to the call when the result is available. */
-    static void ask(SentinelAccess access, Call call, SentinelAccess.Request request) {
+    static void ask(SentinelAccess access, SentinelCall call, SentinelAccess.Request request) {
         access.ask(request, outcome -> call.answer(reply(outcome)));
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.sentinel.config.ConfigReader.Outcome;
+import dev.vedette.sentinel.config.SentinelConfigReader.Outcome;
 import dev.vedette.sentinel.config.SentinelSettings.Address;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
 import dev.vedette.syntax.ByteText;
@@ -27,7 +27,7 @@ class ConfigRewriteTest {
     Path directory;
 
     private SentinelConfig read(String text) {
-        return ((Outcome.Read) ConfigReader.read(text, "", directory)).config();
+        return ((Outcome.Read) SentinelConfigReader.read(text, "", directory)).config();
     }
 
     private static SentinelSettings with(SentinelSettings old, String id, List<SentinelSettings.Master> masters) {

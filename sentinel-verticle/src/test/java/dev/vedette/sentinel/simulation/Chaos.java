@@ -2,9 +2,9 @@ package dev.vedette.sentinel.simulation;
 
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Rules;
-import dev.vedette.sentinel.decide.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,7 @@ final class Chaos {
     }
 
     private Persisted.Entry entry(String name) {
-        Settings settings = Settings.of(quorum, 1000, 6000, 1 + random.nextInt(2))
+        MasterSettings settings = MasterSettings.of(quorum, 1000, 6000, 1 + random.nextInt(2))
                 .with(new Event.Setting.RebootDownAfter(random.nextInt(4) == 0 ? 200 : 0))
                 .with(new Event.Setting.DownAfterHint(random.nextInt(4) == 0 ? 150 : 0));
         SimNode first = world.nodes.stream()

@@ -2,9 +2,9 @@ package dev.vedette.sentinel.simulation;
 
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Master;
+import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Replica;
-import dev.vedette.sentinel.decide.Settings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,7 +52,7 @@ final class Cluster {
     }
 
     private Persisted.Entry entry(String group, int quorum, long downAfterMs) {
-        Settings settings = Settings.of(quorum, downAfterMs, 180_000, 1);
+        MasterSettings settings = MasterSettings.of(quorum, downAfterMs, 180_000, 1);
         return new Persisted.Entry(group, settings, first(group).address, 0, 0, List.of(), List.of());
     }
 

@@ -1,7 +1,7 @@
 package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.session.Session;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 

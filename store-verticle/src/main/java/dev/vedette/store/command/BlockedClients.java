@@ -3,20 +3,20 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
-import dev.vedette.store.client.ClientState;
-import dev.vedette.store.client.HeldSlots;
-import dev.vedette.store.client.KeyWaits;
-import dev.vedette.store.client.Pauses;
-import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.gate.CommitRounds;
-import dev.vedette.store.instance.Clock;
-import dev.vedette.store.instance.Timers;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.ExpiryMode;
 import dev.vedette.store.keyspace.ValueType;
-import dev.vedette.store.session.ByteKey;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.session.WatchedKey;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.client.HeldSlots;
+import dev.vedette.store.state.client.KeyWaits;
+import dev.vedette.store.state.client.Pauses;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.gate.CommitRounds;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.instance.Timers;
+import dev.vedette.store.state.session.ByteKey;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.WatchedKey;
 import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -53,7 +53,7 @@ public final class BlockedClients {
     /** A longer delay is shortened, so that timers cannot overflow. An early retry is harmless. */
     private static final long RETRY_MAX_MILLIS = 86_400_000;
 
-    private final Clock clock;
+    private final ServerClock clock;
     private final Dataset dataset;
     private final KeyWaits keyWaits;
     private final Pauses pauses;
@@ -74,7 +74,7 @@ public final class BlockedClients {
     private boolean resuming;
 
     BlockedClients(
-            Clock clock,
+            ServerClock clock,
             Dataset dataset,
             ClientState clients,
             CommandTable<Command> commands,

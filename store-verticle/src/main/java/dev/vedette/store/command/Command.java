@@ -2,7 +2,7 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.CommandSpec;
 import dev.vedette.commands.SharedCommand;
-import dev.vedette.store.session.Replies;
+import dev.vedette.store.state.session.Replies;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;

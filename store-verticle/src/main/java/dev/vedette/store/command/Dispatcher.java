@@ -3,19 +3,19 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
-import dev.vedette.store.client.ClientState;
-import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.instance.Instance;
-import dev.vedette.store.memory.Eviction;
-import dev.vedette.store.memory.MemoryState;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.session.Transaction;
-import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.memory.Eviction;
+import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Transaction;
+import dev.vedette.store.state.stats.ServerStats;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry point for client commands. Passes each one through {@link Admission}, queues it inside MULTI or hands it to
+ * The entry point for client commands. Passes each one through {@link CommandAdmission}, queues it inside MULTI or hands it to
  * the {@link CommandRunner}, ends its unit in the change stream, and then serves the {@link BlockedClients}.
  */
 @ApiStatus.Internal
@@ -40,7 +40,7 @@ public final class Dispatcher {
     private final Scripts scripts;
     private final ReplicaWrites replicaWrites;
     private final CommandChecks checks;
-    private final Admission admission;
+    private final CommandAdmission admission;
     private final CommandRunner runner;
     private final BlockedClients blocked;
 
@@ -66,7 +66,7 @@ public final class Dispatcher {
         this.scripts = scripts;
         this.replicaWrites = replicaWrites;
         checks = new CommandChecks(instance, dataset, clients.tracking, memory.headroom, scripts, eviction);
-        admission = new Admission(instance, clients, stats, accessControl, checks);
+        admission = new CommandAdmission(instance, clients, stats, accessControl, checks);
         runner = new CommandRunner(
                 instance, dataset, clients, memory, commands, accessControl, checks, recorder, this::newCall);
         blocked = new BlockedClients(
@@ -112,7 +112,7 @@ public final class Dispatcher {
      *
      * @param encoded the command's RESP bytes if they are a canonical array of bulk strings, otherwise null
      * @return false if the command was postponed with no effect; dispatch it again after {@link
-     *     dev.vedette.store.session.Connection#resume}
+     *     dev.vedette.store.state.session.SessionTransport#resume}
      */
     public boolean dispatch(Session session, Args args, byte @Nullable [] encoded, int from, int length) {
         return dispatch(session, commands.find(args), args, encoded, from, length);

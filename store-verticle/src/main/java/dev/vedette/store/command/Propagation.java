@@ -2,7 +2,7 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
-import dev.vedette.store.change.ChangeStream;
+import dev.vedette.store.state.change.ChangeStream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 

@@ -3,9 +3,8 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.KeyPositions;
+import dev.vedette.store.keyspace.ContentDigest;
 import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.value.ContentDigest;
-import dev.vedette.store.keyspace.value.StreamValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -73,9 +72,8 @@ final class PropagationAudit {
         if (Entries.isString(entry)) {
             return size(entry) <= HASHED_BYTES_MAX;
         }
-        boolean manyGroups = Entries.value(entry) instanceof StreamValue stream
-                && stream.groups().size() > HASHED_ELEMENTS_MAX;
-        return size(entry) <= HASHED_ELEMENTS_MAX && !manyGroups && Entries.memoryBytes(entry) <= HASHED_BYTES_MAX;
+        return Objects.requireNonNull(Entries.value(entry)).digestEffort() <= HASHED_ELEMENTS_MAX
+                && Entries.memoryBytes(entry) <= HASHED_BYTES_MAX;
     }
 
     private static long size(Object entry) {

@@ -3,8 +3,8 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.session.Doubles;
-import dev.vedette.store.session.Replies;
+import dev.vedette.store.state.session.Doubles;
+import dev.vedette.store.state.session.Replies;
 
 /**
  * The part of a {@link Call} that needs no server state: its arguments and its reply. If an argument is invalid, the

@@ -2,8 +2,9 @@ package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.session.Connection;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.command.feed.ParsedRead;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.SessionTransport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandler;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It stays on the store's event loop even while its socket is on an I/O loop. Events then come from a {@link
  * LoopLink} instead of the pipeline, and writes use a different {@link SocketPath}.
  */
-final class ClientConnection extends ChannelInboundHandlerAdapter implements Connection {
+final class ClientConnection extends ChannelInboundHandlerAdapter implements SessionTransport {
 
     /** A socket with more unsent bytes than this is not recalled from its I/O loop. */
     private static final int RECALL_BYTES_MAX = 64 * 1024;

@@ -1,7 +1,10 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.store.command.Command;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.command.feed.Lookahead;
+import dev.vedette.store.command.feed.ParsedRead;
+import dev.vedette.store.command.feed.RequestParser;
+import dev.vedette.store.state.session.Session;
 import dev.vedette.wire.resp.RespEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,10 +1,10 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.instance.Instance;
-import dev.vedette.store.machine.Jars;
-import dev.vedette.store.machine.ProcessLimits;
+import dev.vedette.store.platform.machine.Jars;
+import dev.vedette.store.platform.machine.ProcessLimits;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.instance.Instance;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 

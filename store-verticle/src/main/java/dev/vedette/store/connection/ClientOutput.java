@@ -1,9 +1,9 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.gate.HeldReplies;
-import dev.vedette.store.session.Connection;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.gate.HeldReplies;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.SessionTransport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
@@ -118,7 +118,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         return held.pausesCommands();
     }
 
-    /** See {@link Connection#replyAwaitsDisk}. */
+    /** See {@link SessionTransport#replyAwaitsDisk}. */
     void replyAwaitsDisk(long sequence) {
         held.awaitConfirmation(sequence);
     }
@@ -244,7 +244,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         enforceOutputLimits();
     }
 
-    /** See {@link Connection#share}. */
+    /** See {@link SessionTransport#share}. */
     boolean share(byte[] message) {
         Replies replies = client.replies();
         if (!(path instanceof RelayPath relay)

@@ -1,17 +1,17 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.commands.CommandTable;
-import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.FatalConfigException;
-import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.instance.Endpoints;
-import dev.vedette.store.instance.Instance;
-import dev.vedette.store.memory.MemoryState;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Endpoints;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.ServerStats;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

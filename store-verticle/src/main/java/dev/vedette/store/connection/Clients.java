@@ -4,15 +4,17 @@ import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.net.AcceptPause;
-import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.dataset.Dataset;
+import dev.vedette.store.command.feed.Lookahead;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.instance.Instance;
-import dev.vedette.store.memory.MemoryState;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.state.client.ClientLine;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.tls.Encryption;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -174,8 +176,11 @@ final class Clients {
             return;
         }
         NetSocketInternal internal = (NetSocketInternal) socket;
-        String remote = unixSocket ? instance.config.getString("unixsocket") + ":0" : text(socket.remoteAddress());
-        String local = unixSocket ? instance.config.getString("unixsocket") + ":0" : text(socket.localAddress());
+        String remote = unixSocket
+                ? instance.config.getString("unixsocket") + ":0"
+                : ClientLine.address(socket.remoteAddress());
+        String local =
+                unixSocket ? instance.config.getString("unixsocket") + ":0" : ClientLine.address(socket.localAddress());
         Channel channel = internal.channelHandlerContext().channel();
         ClientLimit.counted(registry.count());
         byte[] refusal = refusal(socket, unixSocket);
@@ -238,15 +243,6 @@ final class Clients {
     private static boolean isLoopback(SocketAddress address) {
         String host = address.hostAddress();
         return host == null || host.startsWith("127.") || host.equals("::1") || host.equals("0:0:0:0:0:0:0:1");
-    }
-
-    /** Formats an address as in CLIENT LIST, with IPv6 addresses in brackets. */
-    static String text(SocketAddress address) {
-        String host = address.hostAddress();
-        if (host == null) {
-            host = address.host();
-        }
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.port();
     }
 
     void gone(ClientConnection connection) {

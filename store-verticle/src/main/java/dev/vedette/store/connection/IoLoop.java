@@ -2,8 +2,9 @@ package dev.vedette.store.connection;
 
 import dev.vedette.commands.CommandTable;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.thread.Doorbell;
-import dev.vedette.store.thread.Mailbox;
+import dev.vedette.store.command.feed.ParsedRead;
+import dev.vedette.store.platform.thread.Doorbell;
+import dev.vedette.store.platform.thread.Mailbox;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import java.util.Arrays;
@@ -48,7 +49,7 @@ final class IoLoop {
         this.orders = orders;
         this.reports = reports;
         this.store = store;
-        this.encoder = new ParsedRead.Encoder(commands, bySlot);
+        this.encoder = new ParsedRead.Encoder(commands, bySlot, Mail.READ);
     }
 
     EventLoop eventLoop() {

@@ -2,11 +2,11 @@ package dev.vedette.store.connection;
 
 import dev.vedette.commands.CommandTable;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.instance.Instance;
-import dev.vedette.store.stats.ServerStats;
-import dev.vedette.store.thread.Doorbell;
-import dev.vedette.store.thread.Scheduling;
+import dev.vedette.store.platform.thread.Doorbell;
+import dev.vedette.store.platform.thread.Scheduling;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.stats.ServerStats;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;

@@ -1,13 +1,13 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.gate.HeldReplies;
-import dev.vedette.store.gate.ReplyGate;
-import dev.vedette.store.instance.Clock;
-import dev.vedette.store.session.Connection;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.gate.HeldReplies;
+import dev.vedette.store.state.gate.ReplyGate;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.SessionTransport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * An in-process client without a socket, which lives for one request and its reply. It serves the console's shell and
  * requests from the Hazelcast cluster. Thread: the store's event loop.
  */
-public final class LocalClient implements Connection, HeldReplies.Outlet {
+public final class LocalClient implements SessionTransport, HeldReplies.Outlet {
 
     private final Dispatcher dispatcher;
     private final Promise<Buffer> answer = Promise.promise();
@@ -45,7 +45,7 @@ public final class LocalClient implements Connection, HeldReplies.Outlet {
      */
     public static Future<Buffer> run(
             ReplyGate gate,
-            Clock clock,
+            ServerClock clock,
             ClientRegistry registry,
             Dispatcher dispatcher,
             Consumer<Session> welcome,

@@ -2,9 +2,11 @@ package dev.vedette.store.connection;
 
 import dev.vedette.commands.CommandTable;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.feed.Lookahead;
+import dev.vedette.store.command.feed.ParsedRead;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.thread.Doorbell;
-import dev.vedette.store.thread.Mailbox;
+import dev.vedette.store.platform.thread.Doorbell;
+import dev.vedette.store.platform.thread.Mailbox;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;

@@ -38,7 +38,7 @@ final class Mail {
 
     /** The socket is registered with the I/O loop and accepts orders. Reading is off. */
     static final int SERVED = 20;
-    /** The payload is a {@link ParsedRead}. */
+    /** The payload is a {@code ParsedRead}. */
     static final int READ = 21;
 
     static final int WRITABLE = 22;

@@ -2,9 +2,9 @@ package dev.vedette.store.connection;
 
 import dev.vedette.store.config.OutputLimit;
 import dev.vedette.store.config.OutputLimits;
-import dev.vedette.store.instance.Instance;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.ServerStats;
 import java.lang.System.Logger.Level;
 
 /** Checks one client's unsent output against {@code client-output-buffer-limit}. Thread: the store's event loop. */

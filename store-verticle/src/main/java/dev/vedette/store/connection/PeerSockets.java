@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.net.HostNames;
+import dev.vedette.store.sharding.migration.PeerLink;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;

@@ -1,8 +1,8 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.net.HostNames;
-import dev.vedette.store.cluster.MessageLinks;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.sharding.MessageLinks;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Node;

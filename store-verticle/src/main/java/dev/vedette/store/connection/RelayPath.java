@@ -1,6 +1,6 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.thread.Mailbox;
+import dev.vedette.store.platform.thread.Mailbox;
 import io.netty.buffer.ByteBuf;
 
 /** The path to a socket on an I/O loop: each call becomes an order in that loop's mailbox. */

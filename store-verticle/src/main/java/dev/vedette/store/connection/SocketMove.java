@@ -1,6 +1,6 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.store.thread.Doorbell;
+import dev.vedette.store.platform.thread.Doorbell;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,7 +1,7 @@
 /**
- * The commands, with one subpackage per family. A family class, such as {@code string/StringCommands}, declares each
- * command's metadata beside its handler. It receives any state that a call does not offer through its constructor.
- * Register a new family in {@code dev.vedette.store.Families}.
+ * The commands that belong to no data type, with one subpackage per family. A family class, such as {@code
+ * key/KeyCommands}, declares each command's metadata beside its handler. It receives any state that a call does not offer
+ * through its constructor. {@code StoreServer} registers the families.
  *
  * <p>Input: a {@link dev.vedette.store.command.Call}. Output: one reply, and the changes reported to the call. Thread:
  * the store's event loop.

@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace;
 
+import dev.vedette.wire.resp.HashSlot;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -35,7 +36,7 @@ public final class Database {
         final FieldExpiry fieldExpiry = new FieldExpiry();
         final FeatureIndex features = new FeatureIndex();
         final ExpiryCycle expiryCycle = new ExpiryCycle();
-        final Trimming trimming = new Trimming();
+        final CapacityTrimming trimming = new CapacityTrimming();
 
         Content(PackableValue.@Nullable Factory collections) {
             open = new OpenCollections(collections);

@@ -84,7 +84,7 @@ public final class Entries {
         return PackedString.flags(PackedString.header(packed.address()));
     }
 
-    /** Returns the type, as reported by TYPE. */
+    /** Returns the kind of value. */
     public static ValueType type(Object entry) {
         return entry instanceof PackedString packed
                 ? PackedCollection.type(packed.address())
@@ -93,8 +93,8 @@ public final class Entries {
 
     /** Returns the type name used by TYPE and by SCAN's TYPE option. */
     public static String typeName(Object entry) {
-        return entry instanceof Entry boxed && boxed.value instanceof OpaqueValue opaque
-                ? opaque.typeName()
+        return entry instanceof Entry boxed
+                ? boxed.value.typeName()
                 : type(entry).word();
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.store.keyspace;
 
+import dev.vedette.wire.resp.HashSlot;
 import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.vedette.store.keyspace;
 
-import dev.vedette.store.machine.NativeAccess;
-import dev.vedette.store.machine.ProcessLimits;
-import dev.vedette.store.machine.SystemCall;
+import dev.vedette.store.platform.machine.NativeAccess;
+import dev.vedette.store.platform.machine.ProcessLimits;
+import dev.vedette.store.platform.machine.SystemCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.ExecutorService;

@@ -20,6 +20,7 @@ public final class OpaqueValue extends Value {
     }
 
     /** Returns the name that TYPE reports on the server that created the value. */
+    @Override
     public String typeName() {
         return typeName;
     }
@@ -66,5 +67,10 @@ public final class OpaqueValue extends Value {
     @Override
     public OpaqueValue copy() {
         return this;
+    }
+
+    @Override
+    public void digest(ValueDigest digest) {
+        digest.ordered(payload);
     }
 }

@@ -164,4 +164,9 @@ public final class StringValue extends Value {
     public StringValue copy() {
         return new StringValue(Arrays.copyOf(bytes, length), raw);
     }
+
+    @Override
+    public void digest(ValueDigest digest) {
+        digest.ordered(array(), 0, length());
+    }
 }

@@ -32,8 +32,21 @@ public abstract class Value {
         return false;
     }
 
-    /** Returns the type, as reported by TYPE. */
+    /** Returns the kind of value. Every type beyond Redis's built-in ones is {@link ValueType#MODULE}. */
     public abstract ValueType type();
+
+    /** Returns the name that TYPE reports. A module value must override this with its nine-character type name. */
+    public String typeName() {
+        return type().word();
+    }
+
+    /** Passes the content to the digest. Equal values must pass equal content, whatever their encoding. */
+    public abstract void digest(ValueDigest digest);
+
+    /** Returns the number of parts that {@link #digest} visits, approximately. */
+    public long digestEffort() {
+        return size();
+    }
 
     /** Returns the name for OBJECT ENCODING: the encoding that Redis 7.0 would use for this value. */
     public abstract String encoding();

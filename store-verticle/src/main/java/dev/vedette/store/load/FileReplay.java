@@ -3,12 +3,11 @@ package dev.vedette.store.load;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.file.FileErrors;
-import dev.vedette.store.appendonly.StoredFiles;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.connection.FileFeed;
-import dev.vedette.store.instance.Instance;
-import dev.vedette.store.snapshot.PersistenceState;
-import dev.vedette.store.snapshot.SnapshotEnvironment;
+import dev.vedette.store.persistence.aof.StoredFiles;
+import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
+import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.instance.Instance;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

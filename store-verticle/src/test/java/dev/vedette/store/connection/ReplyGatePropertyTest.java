@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.store.change.ChangeStream;
 import dev.vedette.store.config.FatalConfigException;
-import dev.vedette.store.gate.ReplyGate;
-import dev.vedette.store.gate.ReplyGate.Verdict;
+import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.gate.ReplyGate;
+import dev.vedette.store.state.gate.ReplyGate.Verdict;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.commands.Args;
 import dev.vedette.store.StoreServer;
 import dev.vedette.store.config.FatalConfigException;
-import dev.vedette.store.gate.ReplyGate.Verdict;
+import dev.vedette.store.state.gate.ReplyGate.Verdict;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.store.keyspace.value.EmptyValues;
-import dev.vedette.store.keyspace.value.HashValue;
-import dev.vedette.store.keyspace.value.ListValue;
-import dev.vedette.store.keyspace.value.SetValue;
-import dev.vedette.store.keyspace.value.SortedSetValue;
+import dev.vedette.store.type.DataTypes;
+import dev.vedette.store.type.hash.HashValue;
+import dev.vedette.store.type.list.ListValue;
+import dev.vedette.store.type.set.SetValue;
+import dev.vedette.store.type.sortedset.SortedSetValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +33,7 @@ class CollectionPackingTest {
     private static final byte[] KEY = bytes("key");
     private static final long MINUTE_NANOS = 60_000_000_000L;
 
-    private final Keyspace packed = Keyspace.of(2, EmptyValues::of);
+    private final Keyspace packed = Keyspace.of(2, DataTypes::emptyPackable);
     private final Keyspace model = Keyspace.of(2);
     private final Database database = packed.database(0);
 

@@ -3,7 +3,7 @@ package dev.vedette.store.keyspace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.store.keyspace.value.HashValue;
+import dev.vedette.store.type.hash.HashValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;

@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.store.keyspace.value.EmptyValues;
+import dev.vedette.store.type.DataTypes;
+import dev.vedette.wire.resp.HashSlot;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ class SlotTableTest {
 
     private static final int TAGGED = slot("{tag}");
 
-    private final Keyspace keyspace = Keyspace.bySlot(EmptyValues::of);
+    private final Keyspace keyspace = Keyspace.bySlot(DataTypes::emptyPackable);
     private final Database db = keyspace.database(0);
     private final Map<String, String> model = new HashMap<>();
 

@@ -3,13 +3,13 @@ package dev.vedette.system.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.console.outbound.TrustedCas;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.NpmProject;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
+import dev.vedette.wire.tls.TrustedCas;
 import io.vertx.core.json.JsonObject;
 import java.net.CookieManager;
 import java.net.URI;

@@ -62,7 +62,7 @@ final class AuditFile implements AuditLog {
         JsonObject entry = new JsonObject()
                 .put("at", Instant.ofEpochMilli(clock.getAsLong()).toString())
                 .put("user", user.name())
-                .put("from", Access.address(context))
+                .put("from", AccessSetup.address(context))
                 .put("node", node);
         action.putInto(entry, "action").put("outcome", outcome);
         if (!user.isLocal()) {

@@ -6,7 +6,7 @@ import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.api.UserId;
-import dev.vedette.console.settings.Settings;
+import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -38,14 +38,14 @@ final class LoginRoutes {
     private static final String ADMITTED = LoginRoutes.class.getName();
     private static final int BODY_BYTES_MAX = 4096;
 
-    private final Settings options;
-    private final Users users;
+    private final ConsoleSettings options;
+    private final UsersFile users;
     private final PasswordCheck passwords;
     private final Sessions sessions;
     private final AuditLog audit;
     private final Optional<Caller> anonymous;
 
-    LoginRoutes(Settings options, Users users, PasswordCheck passwords, Sessions sessions, AuditLog audit) {
+    LoginRoutes(ConsoleSettings options, UsersFile users, PasswordCheck passwords, Sessions sessions, AuditLog audit) {
         this.options = options;
         this.users = users;
         this.passwords = passwords;

@@ -18,7 +18,7 @@ final class PasswordCheck {
     private static final int WAITING_MAX = 32;
 
     private final Vertx vertx;
-    private final Users users;
+    private final UsersFile users;
     private final AuditLog audit;
     private final Throttle throttle;
     /**
@@ -31,7 +31,7 @@ final class PasswordCheck {
     private Future<?> latest = Future.succeededFuture();
     private int waiting;
 
-    PasswordCheck(Vertx vertx, Users users, AuditLog audit, LongSupplier clock) {
+    PasswordCheck(Vertx vertx, UsersFile users, AuditLog audit, LongSupplier clock) {
         this.vertx = vertx;
         this.users = users;
         this.audit = audit;
@@ -44,7 +44,7 @@ final class PasswordCheck {
             return tooMany();
         }
         waiting++;
-        String address = Access.address(context);
+        String address = AccessSetup.address(context);
         Future<Account> checked = latest.transform(before -> checkNow(context, address, name, password))
                 .andThen(done -> waiting--);
         latest = checked;

@@ -1,6 +1,6 @@
 package dev.vedette.console.access;
 
-import dev.vedette.console.settings.Settings;
+import dev.vedette.console.settings.ConsoleSettings;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.util.Locale;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record PublicAddress(String origin, String prefix, String rejectedHost) {
 
     /** Returns the public address of a request that has a Host header. */
-    public static PublicAddress of(HttpServerRequest request, Settings options) {
+    public static PublicAddress of(HttpServerRequest request, ConsoleSettings options) {
         String scheme = isHttps(request) ? "https" : "http";
         String forwardedHost = forwarded(request, "host", "X-Forwarded-Host");
         HostAndPort forwarded = allowedAuthority(forwardedHost, options);
@@ -42,7 +42,7 @@ public record PublicAddress(String origin, String prefix, String rejectedHost) {
     }
 
     /** Returns whether the host is an IP address, {@code localhost} or a configured name. DNS rebinding needs some other name. */
-    public static boolean isAllowedHost(String host, Settings options) {
+    public static boolean isAllowedHost(String host, ConsoleSettings options) {
         String name = host.toLowerCase(Locale.ROOT);
         return name.matches("\\d{1,3}(\\.\\d{1,3}){3}")
                 || name.matches("\\[?[0-9a-f:.]*:[0-9a-f:.]*]?")
@@ -50,7 +50,7 @@ public record PublicAddress(String origin, String prefix, String rejectedHost) {
                         .anyMatch(name::equalsIgnoreCase);
     }
 
-    private static @Nullable HostAndPort allowedAuthority(String text, Settings options) {
+    private static @Nullable HostAndPort allowedAuthority(String text, ConsoleSettings options) {
         HostAndPort authority = HostAndPort.parseAuthority(text, -1);
         return authority != null && isAllowedHost(authority.host(), options) ? authority : null;
     }

@@ -3,8 +3,8 @@ package dev.vedette.console.access;
 import dev.vedette.console.api.AuditLog;
 import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.UserId;
+import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.OpenIdSettings;
-import dev.vedette.console.settings.Settings;
 import dev.vedette.console.text.Message;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
@@ -18,7 +18,7 @@ import java.util.Optional;
 record SsoRoutes(
         OpenIdProvider provider,
         OpenIdSettings openId,
-        Settings options,
+        ConsoleSettings options,
         LoginRoutes logins,
         AuditLog audit,
         System.Logger log) {

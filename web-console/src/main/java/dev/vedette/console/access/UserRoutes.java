@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   POST /api/password      {"old", "password"}; changes the caller's password
  * </pre>
  */
-record UserRoutes(Vertx vertx, Users users, PasswordCheck passwords, LoginRoutes logins, AuditLog audit) {
+record UserRoutes(Vertx vertx, UsersFile users, PasswordCheck passwords, LoginRoutes logins, AuditLog audit) {
 
     void mount(Api api) {
         api.get("/api/users", Role.ADMINISTRATOR, request -> Future.succeededFuture(list()));

@@ -55,7 +55,7 @@ public final class NodeSession {
 
     /** Queries the node for the default INFO sections. */
     public Future<InfoFields> info() {
-        return ask("INFO").map(reply -> InfoFields.parse(ByteText.decode(Replies.bytes(reply))));
+        return ask("INFO").map(reply -> InfoFields.parse(ByteText.decode(ReplyFields.bytes(reply))));
     }
 
     /** Fails unless the node currently reports the master role. */

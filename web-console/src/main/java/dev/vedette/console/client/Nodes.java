@@ -9,9 +9,9 @@ import dev.vedette.console.observe.NodeLink;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.ShardMap;
 import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
-import dev.vedette.console.settings.Settings;
 import dev.vedette.console.text.Message;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
@@ -42,12 +42,16 @@ public final class Nodes {
 
     private final NetClient client;
     private final @Nullable Encryption encryption;
-    private final Settings options;
+    private final ConsoleSettings options;
     private final Supplier<ClusterView> cluster;
     private final NodeCalls calls;
 
     public Nodes(
-            Vertx vertx, Settings options, ConsoleCertificates tls, Supplier<ClusterView> cluster, NodeCalls calls) {
+            Vertx vertx,
+            ConsoleSettings options,
+            ConsoleCertificates tls,
+            Supplier<ClusterView> cluster,
+            NodeCalls calls) {
         this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
         this.encryption = tls.nodes();
         this.options = options;

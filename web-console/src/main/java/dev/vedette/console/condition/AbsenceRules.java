@@ -42,7 +42,7 @@ final class AbsenceRules {
     private void add(Severity severity, String code, Predicate<NodeView> applies) {
         List<NodeView> nodes = view.nodes().stream().filter(applies).toList();
         if (!nodes.isEmpty()) {
-            found.add(Condition.of(severity, code, Words.ids(nodes)));
+            found.add(Condition.of(severity, code, TextFormats.ids(nodes)));
         }
     }
 

@@ -3,7 +3,7 @@ package dev.vedette.console.condition;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.observe.WriteQuorum;
+import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.info.InfoFields;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +32,11 @@ final class CommitRules {
                 .toList();
         return unconfirmed.isEmpty()
                 ? List.of()
-                : List.of(Condition.of(Severity.UNKNOWN, "commit-unconfirmed", Words.ids(unconfirmed)));
+                : List.of(Condition.of(Severity.UNKNOWN, "commit-unconfirmed", TextFormats.ids(unconfirmed)));
     }
 
     private static boolean isConfirmed(NodeView master, long nowMillis) {
-        WriteQuorum quorum = WriteQuorum.of(master.info());
+        QuorumFields quorum = QuorumFields.of(master.info());
         boolean isFresh = master.problem().isEmpty() && nowMillis - master.seenMillis() <= REPORT_AGE_MILLIS_MAX;
         if (!quorum.isActive()) {
             return isFresh || !master.isClusterNode();

@@ -31,7 +31,7 @@ public record Condition(
     /** Like {@link #of}, for a rule that has several wordings. */
     static Condition worded(Severity severity, String code, String wording, List<String> nodes, Object... parameters) {
         Object[] all = Stream.concat(
-                        Stream.of("nodes", Words.listed(nodes), "count", nodes.size()), Stream.of(parameters))
+                        Stream.of("nodes", TextFormats.listed(nodes), "count", nodes.size()), Stream.of(parameters))
                 .toArray();
         return new Condition(
                 severity,

@@ -55,8 +55,8 @@ public final class ConditionJson {
                     .put(
                             "level",
                             worst.map(condition -> condition.severity().level()).orElse("ok"))
-                    .put("members", Words.ids(family.servers()))
-                    .put("sentinels", Words.ids(family.sentinels())));
+                    .put("members", TextFormats.ids(family.servers()))
+                    .put("sentinels", TextFormats.ids(family.sentinels())));
         }
         return families;
     }

@@ -34,9 +34,10 @@ public final class Conditions {
         List<Condition> found = new ArrayList<>();
         List<NodeView> silent = view.nodes().stream().filter(NodeView::silent).toList();
         switch (view.reach()) {
-            case PARTITIONED -> found.add(Condition.of(Severity.ALERT, "console-cut-off", Words.ids(silent)));
+            case PARTITIONED -> found.add(Condition.of(Severity.ALERT, "console-cut-off", TextFormats.ids(silent)));
             case NEVER_CONNECTED ->
-                found.add(Condition.of(Severity.WARN, "no-answer-yet", Words.ids(silent), "error", firstError(silent)));
+                found.add(Condition.of(
+                        Severity.WARN, "no-answer-yet", TextFormats.ids(silent), "error", firstError(silent)));
             case CONNECTED, SETTLING, PROBING -> {}
         }
         // Nodes that a master condition already names. Later rules skip the consequences of that failure.
@@ -52,7 +53,7 @@ public final class Conditions {
             found.add(Condition.of(
                     Severity.WARN,
                     "login-refused",
-                    Words.ids(refusing),
+                    TextFormats.ids(refusing),
                     "error",
                     refusing.getFirst().problem()));
         }
@@ -64,7 +65,7 @@ public final class Conditions {
                 new FailoverReadiness(view, group).blockedByVoters().ifPresent(found::add);
             }
         }
-        found.addAll(ShardRules.of(view));
+        found.addAll(ShardConditions.of(view));
         found.addAll(ServerRules.of(view, groups, blamed));
         List<Condition> ofFailover = groups.stream()
                 .filter(group -> group.guarded() && !blamed.contains(group.master()))
@@ -93,7 +94,7 @@ public final class Conditions {
     }
 
     private static Message firstError(List<NodeView> nodes) {
-        return Words.lastError(nodes.stream()
+        return TextFormats.lastError(nodes.stream()
                 .map(NodeView::problem)
                 .filter(problem -> !problem.isEmpty())
                 .findFirst()

@@ -4,8 +4,8 @@ import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.observe.SentinelPoller;
-import dev.vedette.console.observe.WriteQuorum;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import java.util.List;
@@ -143,7 +143,7 @@ final class FailoverReadiness {
     }
 
     private boolean isQuorumMode() {
-        return master.filter(node -> WriteQuorum.of(node.info()).isActive()).isPresent();
+        return master.filter(node -> QuorumFields.of(node.info()).isActive()).isPresent();
     }
 
     private boolean canVote(NodeView sentinel) {
@@ -199,7 +199,7 @@ final class FailoverReadiness {
         if (!replica.refusesLogin() && !hasData(replica)) {
             return "unsynced";
         }
-        if (master.map(node -> WriteQuorum.of(node.info()))
+        if (master.map(node -> QuorumFields.of(node.info()))
                 .filter(quorum -> quorum.excludes(replica.id(), info))
                 .isPresent()) {
             return "out-of-sync";

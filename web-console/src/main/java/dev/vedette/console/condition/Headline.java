@@ -2,7 +2,7 @@ package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
-import dev.vedette.console.observe.Failover;
+import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.text.Message;
 import java.util.List;
 import java.util.Optional;
@@ -64,10 +64,10 @@ public record Headline(
     }
 
     /** Describes a completed failover: the new master, the cause, the downtime and any lost writes. */
-    public static Condition story(Failover failover) {
+    public static Condition story(FailoverRecord failover) {
         Message outage = failover.writersMillis() < 0
-                ? Message.of("failover.duration", "seconds", Words.seconds(failover.durationMillis()))
-                : Message.of("failover.outage", "seconds", Words.seconds(failover.writersMillis()));
+                ? Message.of("failover.duration", "seconds", TextFormats.seconds(failover.durationMillis()))
+                : Message.of("failover.outage", "seconds", TextFormats.seconds(failover.writersMillis()));
         Message lost = failover.lostWrites() == 0
                 ? Message.NONE
                 : Message.of("failover.lost", "writes", failover.lostWrites());

@@ -3,7 +3,7 @@ package dev.vedette.console.condition;
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.ClusterView.Reach;
-import dev.vedette.console.observe.Failover;
+import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.text.Message;
@@ -24,8 +24,8 @@ final class MasterRules {
         MasterRules rules = new MasterRules(view);
         groups.stream().filter(FamilyGroup::guarded).forEach(rules::monitored);
         // Events can arrive from sentinels that have not reported yet.
-        List<Failover> unmatched = view.failovers().stream()
-                .map(Failover::master)
+        List<FailoverRecord> unmatched = view.failovers().stream()
+                .map(FailoverRecord::master)
                 .distinct()
                 .filter(name -> view.families().stream()
                         .noneMatch(family -> family.name().equals(name)))
@@ -43,7 +43,7 @@ final class MasterRules {
         return rules.found;
     }
 
-    private Optional<Failover> latestFailover(String name) {
+    private Optional<FailoverRecord> latestFailover(String name) {
         return view.failovers().stream()
                 .filter(failover -> failover.master().equals(name))
                 .findFirst();
@@ -51,12 +51,12 @@ final class MasterRules {
 
     private void monitored(FamilyGroup group) {
         FailoverReadiness readiness = new FailoverReadiness(view, group);
-        Optional<Failover> running =
+        Optional<FailoverRecord> running =
                 latestFailover(group.name()).filter(failover -> failover.phase().isRunning());
         Optional<NodeView> master = view.node(group.master());
         boolean connected = view.reach() == Reach.CONNECTED;
         boolean lost = connected && master.filter(node -> !node.isKnownAlive()).isPresent();
-        boolean promoting = running.filter(failover -> failover.phase().compareTo(Failover.Phase.PROMOTING) >= 0)
+        boolean promoting = running.filter(failover -> failover.phase().compareTo(FailoverRecord.Phase.PROMOTING) >= 0)
                 .isPresent();
         long suspecting = readiness.suspecting(group.master());
         List<String> nodes = List.of(group.master());
@@ -80,11 +80,11 @@ final class MasterRules {
                                     : "outage.start-replica",
                             "master",
                             group.master())));
-        } else if (running.isPresent() && (connected || running.get().phase() != Failover.Phase.SUSPECTED)) {
+        } else if (running.isPresent() && (connected || running.get().phase() != FailoverRecord.Phase.SUSPECTED)) {
             progress(running.get(), agreement(readiness, running.get().oldMaster()));
         } else if (lost) {
             boolean aborted = latestFailover(group.name())
-                    .filter(failover -> failover.phase() == Failover.Phase.ABORTED
+                    .filter(failover -> failover.phase() == FailoverRecord.Phase.ABORTED
                             && failover.oldMaster().equals(group.master()))
                     .isPresent();
             unreachable(master.get(), aborted ? "master-silent.retry" : "master-silent.wait");
@@ -95,8 +95,8 @@ final class MasterRules {
             found.add(Condition.of(Severity.WARN, "master-demoted", nodes, "name", group.name()));
         }
         master.filter(node -> !node.silent() && node.role().equals("master"))
-                .ifPresent(node ->
-                        rivals(group, node, running.map(Failover::newMaster).orElse("")));
+                .ifPresent(node -> rivals(
+                        group, node, running.map(FailoverRecord::newMaster).orElse("")));
     }
 
     private static boolean isLinkedTo(NodeView replica, String master) {
@@ -119,7 +119,7 @@ final class MasterRules {
                         readiness.quorum());
     }
 
-    private void progress(Failover failover, Message agreement) {
+    private void progress(FailoverRecord failover, Message agreement) {
         List<String> old = List.of(failover.oldMaster());
         Object[] parameters = {
             "name",
@@ -171,7 +171,7 @@ final class MasterRules {
                 "master-silent",
                 List.of(master.id()),
                 "error",
-                Words.lastError(master.problem()),
+                TextFormats.lastError(master.problem()),
                 "advice",
                 Message.of(advice)));
     }
@@ -195,7 +195,7 @@ final class MasterRules {
                             ? "master-silent.cluster"
                             : hasRunningServer ? "master-silent.promote" : "master-silent.start");
         } else if (!root.role().equals("master") && (hasRunningServer || !anyMaster)) {
-            found.add(Condition.of(Severity.ALERT, "no-master", Words.ids(group.servers())));
+            found.add(Condition.of(Severity.ALERT, "no-master", TextFormats.ids(group.servers())));
         }
     }
 

@@ -47,7 +47,7 @@ final class ServerRules {
     private void add(Severity severity, String code, Predicate<NodeView> applies) {
         List<NodeView> nodes = reporting.stream().filter(applies).toList();
         if (!nodes.isEmpty()) {
-            found.add(Condition.of(severity, code, Words.ids(nodes)));
+            found.add(Condition.of(severity, code, TextFormats.ids(nodes)));
         }
     }
 
@@ -79,7 +79,7 @@ final class ServerRules {
                     "seconds",
                     node.following().lagSeconds(),
                     "size",
-                    Words.bytes(node.following().lagBytes())));
+                    TextFormats.bytes(node.following().lagBytes())));
         }
         if (info.number("lost_writes", 0) > 0) {
             found.add(Condition.of(
@@ -95,7 +95,7 @@ final class ServerRules {
 
     /** A full cache is normal while it can evict. {@link WriteRules} reports a master that is over its limit. */
     private void memory(NodeView node) {
-        MemoryUse use = MemoryUse.of(node);
+        CountedMemory use = CountedMemory.of(node);
         if (use.limitBytes() == 0) {
             warnIfShort(
                     node,
@@ -117,9 +117,9 @@ final class ServerRules {
                     wording,
                     List.of(node.id()),
                     "used",
-                    Words.bytes(usedBytes),
+                    TextFormats.bytes(usedBytes),
                     "limit",
-                    Words.bytes(limitBytes)));
+                    TextFormats.bytes(limitBytes)));
         }
     }
 
@@ -141,7 +141,7 @@ final class ServerRules {
                         "name",
                         group.name(),
                         "versions",
-                        Words.listed(versions)));
+                        TextFormats.listed(versions)));
                 return;
             }
         }

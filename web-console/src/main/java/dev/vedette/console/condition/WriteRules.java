@@ -4,7 +4,7 @@ import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
-import dev.vedette.console.observe.WriteQuorum;
+import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import java.util.ArrayList;
@@ -43,13 +43,13 @@ final class WriteRules {
         writeQuorum();
         replicas();
         disk();
-        if (MemoryUse.of(master).isExceeded()) {
+        if (CountedMemory.of(master).isExceeded()) {
             refused(
                     "OOM",
                     "used",
-                    Words.bytes(master.memoryBytes()),
+                    TextFormats.bytes(master.memoryBytes()),
                     "limit",
-                    Words.bytes(info.number("maxmemory", 0)),
+                    TextFormats.bytes(info.number("maxmemory", 0)),
                     "policy",
                     info.text("maxmemory_policy"));
         }
@@ -80,7 +80,7 @@ final class WriteRules {
     }
 
     private void writeQuorum() {
-        WriteQuorum quorum = WriteQuorum.of(info);
+        QuorumFields quorum = QuorumFields.of(info);
         if (quorum.isBlocked()) {
             add(
                     Severity.ALERT,

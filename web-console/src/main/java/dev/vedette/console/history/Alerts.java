@@ -4,7 +4,7 @@ import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.Headline;
 import dev.vedette.console.observe.ClusterView;
-import dev.vedette.console.observe.Failover;
+import dev.vedette.console.observe.FailoverRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -143,13 +143,14 @@ final class Alerts {
 
     private void announceFailovers(ClusterView view) {
         announcedFailovers.retainAll(
-                view.failovers().stream().map(Failover::number).toList());
-        for (Failover failover : view.failovers().reversed()) {
+                view.failovers().stream().map(FailoverRecord::number).toList());
+        for (FailoverRecord failover : view.failovers().reversed()) {
             long ageMillis = view.nowMillis()
-                    - failover.milestones().getOrDefault(Failover.Step.SWITCHED, failover.lastMillis());
+                    - failover.milestones().getOrDefault(FailoverRecord.Step.SWITCHED, failover.lastMillis());
             // Wait before announcing: the downtime is known only after the new master has reported.
-            boolean due =
-                    failover.phase() == Failover.Phase.DONE && ageMillis >= RAISE_MILLIS && ageMillis < NEWS_MILLIS;
+            boolean due = failover.phase() == FailoverRecord.Phase.DONE
+                    && ageMillis >= RAISE_MILLIS
+                    && ageMillis < NEWS_MILLIS;
             if (due && announcedFailovers.add(failover.number()) && !wasAnnounced(failover)) {
                 add(Alert.Kind.FAILOVER, view.nowMillis(), failover.startedMillis(), Headline.story(failover));
             }
@@ -157,7 +158,7 @@ final class Alerts {
     }
 
     /** Returns whether an earlier run of the console announced this failover. */
-    private boolean wasAnnounced(Failover failover) {
+    private boolean wasAnnounced(FailoverRecord failover) {
         return kept.stream()
                 .anyMatch(alert -> alert.kind() == Alert.Kind.FAILOVER
                         && alert.sinceMillis() == failover.startedMillis()

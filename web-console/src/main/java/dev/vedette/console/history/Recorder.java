@@ -7,7 +7,7 @@ import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.FailoverJson;
 import dev.vedette.console.observe.SeenEvent;
 import dev.vedette.console.outbound.HttpClients;
-import dev.vedette.console.settings.Settings;
+import dev.vedette.console.settings.ConsoleSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -56,7 +56,7 @@ public final class Recorder {
     /** The sequence number of the first event that is not on disk yet. */
     private long nextEvent;
 
-    public Recorder(Vertx vertx, Settings options, long nowMillis, System.Logger log) {
+    public Recorder(Vertx vertx, ConsoleSettings options, long nowMillis, System.Logger log) {
         this.vertx = vertx;
         this.alerts = new Alerts(nowMillis);
         this.webhookClient = options.webhooks().isEmpty()

@@ -4,7 +4,7 @@ import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Secrets;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -104,14 +104,14 @@ public final class Configuration {
                 id,
                 node -> sentinel
                         ? node.ask("SENTINEL", "MASTERS").map(Configuration::sentinelSettings)
-                        : node.ask("CONFIG", "GET", "*").map(reply -> new TreeMap<>(Replies.pairs(reply))));
+                        : node.ask("CONFIG", "GET", "*").map(reply -> new TreeMap<>(ReplyFields.pairs(reply))));
     }
 
     /** Returns the settings under keys of the form "setting master-name", as in sentinel.conf. */
     private static Map<String, String> sentinelSettings(Reply masters) {
         Map<String, String> settings = new TreeMap<>();
         for (Reply reply : masters.elements()) {
-            Map<String, String> master = Replies.pairs(reply);
+            Map<String, String> master = ReplyFields.pairs(reply);
             Stream.concat(Stream.of("quorum"), SENTINEL_DEFAULTS.keySet().stream())
                     .forEach(name -> settings.put(name + " " + master.get("name"), master.getOrDefault(name, "")));
         }

@@ -6,7 +6,7 @@ import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -63,30 +63,30 @@ public final class Delays {
 
     /** Returns a setting's value, or an empty string if the console may not use CONFIG. */
     private static Future<String> setting(NodeSession node, String name) {
-        return node.call(List.of("CONFIG", "GET", name)).map(reply -> Replies.bytes(Replies.at(reply, 1)));
+        return node.call(List.of("CONFIG", "GET", name)).map(reply -> ReplyFields.bytes(ReplyFields.at(reply, 1)));
     }
 
     private static JsonObject slowEntry(Reply entry, boolean withArguments) {
-        List<String> command = Replies.strings(Replies.at(entry, 3));
+        List<String> command = ReplyFields.strings(ReplyFields.at(entry, 3));
         return new JsonObject()
-                .put("id", Replies.number(Replies.at(entry, 0)))
-                .put("at", Replies.number(Replies.at(entry, 1)) * 1000)
-                .put("micros", Replies.number(Replies.at(entry, 2)))
+                .put("id", ReplyFields.number(ReplyFields.at(entry, 0)))
+                .put("at", ReplyFields.number(ReplyFields.at(entry, 1)) * 1000)
+                .put("micros", ReplyFields.number(ReplyFields.at(entry, 2)))
                 .put(
                         "command",
                         CommandText.of(
                                 withArguments
                                         ? command
                                         : command.stream().limit(1).toList()))
-                .put("addr", Escapes.line(Replies.bytes(Replies.at(entry, 4))))
-                .put("name", Escapes.abbreviated(Replies.bytes(Replies.at(entry, 5)), 256));
+                .put("addr", Escapes.line(ReplyFields.bytes(ReplyFields.at(entry, 4))))
+                .put("name", Escapes.abbreviated(ReplyFields.bytes(ReplyFields.at(entry, 5)), 256));
     }
 
     private static JsonObject latencyEvent(Reply event) {
         return new JsonObject()
-                .put("event", Escapes.line(Replies.bytes(Replies.at(event, 0))))
-                .put("at", Replies.number(Replies.at(event, 1)) * 1000)
-                .put("latestMillis", Replies.number(Replies.at(event, 2)))
-                .put("maxMillis", Replies.number(Replies.at(event, 3)));
+                .put("event", Escapes.line(ReplyFields.bytes(ReplyFields.at(event, 0))))
+                .put("at", ReplyFields.number(ReplyFields.at(event, 1)) * 1000)
+                .put("latestMillis", ReplyFields.number(ReplyFields.at(event, 2)))
+                .put("maxMillis", ReplyFields.number(ReplyFields.at(event, 3)));
     }
 }

@@ -3,7 +3,7 @@ package dev.vedette.console.keys;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -24,7 +24,7 @@ public final class ConsumerGroups {
                     JsonObject answer = JsonObject.of(
                             "groups",
                             groups.elements().stream()
-                                    .map(Replies::pairs)
+                                    .map(ReplyFields::pairs)
                                     .map(ConsumerGroups::group)
                                     .toList());
                     // The empty string is a valid group name.
@@ -42,7 +42,7 @@ public final class ConsumerGroups {
                                 return answer.put(
                                                 "consumers",
                                                 consumers.elements().stream()
-                                                        .map(Replies::pairs)
+                                                        .map(ReplyFields::pairs)
                                                         .map(ConsumerGroups::consumer)
                                                         .toList())
                                         .put(
@@ -51,7 +51,10 @@ public final class ConsumerGroups {
                                                         .limit(PENDING_ROWS)
                                                         .map(ConsumerGroups::pending)
                                                         .toList())
-                                        .put("next", Replies.bytes(Replies.at(Replies.at(pending, PENDING_ROWS), 0)));
+                                        .put(
+                                                "next",
+                                                ReplyFields.bytes(
+                                                        ReplyFields.at(ReplyFields.at(pending, PENDING_ROWS), 0)));
                             });
                 }));
     }
@@ -61,13 +64,13 @@ public final class ConsumerGroups {
                 "name",
                 Escapes.line(fields.getOrDefault("name", "")),
                 "consumers",
-                Replies.number(fields.get("consumers")),
+                ReplyFields.number(fields.get("consumers")),
                 "pending",
-                Replies.number(fields.get("pending")),
+                ReplyFields.number(fields.get("pending")),
                 "lastDelivered",
                 Escapes.line(fields.getOrDefault("last-delivered-id", "")),
                 "lag",
-                Replies.number(fields.get("lag")));
+                ReplyFields.number(fields.get("lag")));
     }
 
     private static JsonObject consumer(Map<String, String> fields) {
@@ -75,20 +78,20 @@ public final class ConsumerGroups {
                 "name",
                 Escapes.line(fields.getOrDefault("name", "")),
                 "pending",
-                Replies.number(fields.get("pending")),
+                ReplyFields.number(fields.get("pending")),
                 "idleMillis",
-                Replies.number(fields.get("idle")));
+                ReplyFields.number(fields.get("idle")));
     }
 
     private static JsonObject pending(Reply entry) {
         return JsonObject.of(
                 "id",
-                Escapes.line(Replies.bytes(Replies.at(entry, 0))),
+                Escapes.line(ReplyFields.bytes(ReplyFields.at(entry, 0))),
                 "consumer",
-                Escapes.line(Replies.bytes(Replies.at(entry, 1))),
+                Escapes.line(ReplyFields.bytes(ReplyFields.at(entry, 1))),
                 "idleMillis",
-                Replies.number(Replies.at(entry, 2)),
+                ReplyFields.number(ReplyFields.at(entry, 2)),
                 "deliveries",
-                Replies.number(Replies.at(entry, 3)));
+                ReplyFields.number(ReplyFields.at(entry, 3)));
     }
 }

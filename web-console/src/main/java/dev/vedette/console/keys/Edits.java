@@ -6,7 +6,7 @@ import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -34,8 +34,8 @@ public final class Edits {
         return onMaster(request, edit.command(), node -> node.call(edit.command()))
                 .compose(reply -> {
                     boolean unchanged = reply instanceof Reply.Null
-                            || Replies.number(reply) == 0
-                            || Replies.number(Replies.at(reply, 0)) == Edit.NO_SUCH_FIELD;
+                            || ReplyFields.number(reply) == 0
+                            || ReplyFields.number(ReplyFields.at(reply, 0)) == Edit.NO_SUCH_FIELD;
                     if (unchanged && !edit.unchanged().isEmpty()) {
                         return refuse(
                                 request,
@@ -67,9 +67,9 @@ public final class Edits {
                                         .filter(Reply::isError)
                                         .findFirst()
                                         .orElseGet(() -> new Reply.Int(replies.stream()
-                                                .mapToLong(Replies::number)
+                                                .mapToLong(ReplyFields::number)
                                                 .sum()))))
-                .map(deleted -> JsonObject.of("deleted", Replies.number(deleted)));
+                .map(deleted -> JsonObject.of("deleted", ReplyFields.number(deleted)));
     }
 
     private Future<Reply> onMaster(

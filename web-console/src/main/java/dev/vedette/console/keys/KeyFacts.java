@@ -2,7 +2,7 @@ package dev.vedette.console.keys;
 
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -30,9 +30,9 @@ record KeyFacts(String name, String type, long ttlMillis, long bytes) {
                         .filter(i -> !isForbiddenKey(replies.get(3 * i)))
                         .mapToObj(i -> new KeyFacts(
                                 keys.get(i),
-                                Replies.bytes(node.unlessError(replies.get(3 * i))),
-                                Replies.number(replies.get(3 * i + 1)),
-                                Replies.number(replies.get(3 * i + 2))))
+                                ReplyFields.bytes(node.unlessError(replies.get(3 * i))),
+                                ReplyFields.number(replies.get(3 * i + 1)),
+                                ReplyFields.number(replies.get(3 * i + 2))))
                         .filter(facts -> !facts.type.equals("none"))
                         .toList());
     }

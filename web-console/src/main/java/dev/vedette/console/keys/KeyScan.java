@@ -3,7 +3,7 @@ package dev.vedette.console.keys;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +43,8 @@ final class KeyScan {
             command.addAll(List.of("TYPE", type));
         }
         return node.call(command).map(node::unlessError).compose(reply -> {
-            cursor = Replies.bytes(Replies.at(reply, 0));
-            List<String> found = Replies.strings(Replies.at(reply, 1));
+            cursor = ReplyFields.bytes(ReplyFields.at(reply, 0));
+            List<String> found = ReplyFields.strings(ReplyFields.at(reply, 1));
             keys.addAll(found);
             long missing = wanted - found.stream().filter(counts).count();
             return cursor.equals("0") || missing <= 0 || ++rounds == ROUNDS_MAX

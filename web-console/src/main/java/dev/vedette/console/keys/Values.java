@@ -5,7 +5,7 @@ import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -87,7 +87,7 @@ public final class Values {
                 return Future.succeededFuture(facts.toJson());
             }
             return node.ask(lengthCommand, key)
-                    .map(Replies::number)
+                    .map(ReplyFields::number)
                     .compose(length -> page(facts.type(), length)
                             .map(page -> facts.toJson()
                                     .put("length", length)
@@ -103,7 +103,7 @@ public final class Values {
                         List.of("GETRANGE"),
                         whole ? WHOLE_PIECE_BYTES : PIECE_BYTES,
                         length,
-                        reply -> List.of(row(cursor, Replies.bytes(reply))));
+                        reply -> List.of(row(cursor, ReplyFields.bytes(reply))));
             case "list" -> range(List.of("LRANGE"), rows, length, this::indexed);
             case "hash" -> scan("HSCAN", cursor, 1, this::paired).compose(this::withFieldTtls);
             case "set" ->
@@ -111,7 +111,7 @@ public final class Values {
                         "SSCAN",
                         cursor,
                         1,
-                        reply -> Replies.strings(reply).stream()
+                        reply -> ReplyFields.strings(reply).stream()
                                 .map(member -> row(member, ""))
                                 .toList());
             case "zset" ->
@@ -135,7 +135,7 @@ public final class Values {
         named.forEach(row -> command.add(Escapes.bytes(row.getString("name"))));
         return node.call(command).map(ttls -> {
             for (int i = 0; i < Math.min(named.size(), ttls.elements().size()); i++) {
-                named.get(i).put("ttl", Math.max(-1, Replies.number(Replies.at(ttls, i))));
+                named.get(i).put("ttl", Math.max(-1, ReplyFields.number(ReplyFields.at(ttls, i))));
             }
             return page;
         });
@@ -158,8 +158,8 @@ public final class Values {
         // An empty first round means that matches are rare, so later rounds use a larger COUNT.
         String count = Integer.toString(round == 1 ? rows : 20 * rows);
         return node.ask(command, key, from, "MATCH", pattern, "COUNT", count).compose(reply -> {
-            String next = Replies.bytes(Replies.at(reply, 0));
-            List<JsonObject> found = toRows.apply(Replies.at(reply, 1));
+            String next = ReplyFields.bytes(ReplyFields.at(reply, 0));
+            List<JsonObject> found = toRows.apply(ReplyFields.at(reply, 1));
             return found.isEmpty() && !next.equals("0") && round < SCAN_ROUNDS_MAX
                     ? scan(command, next, round + 1, toRows)
                     : Future.succeededFuture(new Page(found, next.equals("0") ? "" : next));
@@ -170,13 +170,13 @@ public final class Values {
         return node.ask("XRANGE", key, cursor, "+", "COUNT", Integer.toString(rows + 1))
                 .map(reply -> new Page(
                         reply.elements().stream().limit(rows).map(this::entry).toList(),
-                        Replies.bytes(Replies.at(Replies.at(reply, rows), 0))));
+                        ReplyFields.bytes(ReplyFields.at(ReplyFields.at(reply, rows), 0))));
     }
 
     private JsonObject entry(Reply entry) {
-        List<String> words = Replies.strings(Replies.at(entry, 1));
+        List<String> words = ReplyFields.strings(ReplyFields.at(entry, 1));
         return row(
-                        Replies.bytes(Replies.at(entry, 0)),
+                        ReplyFields.bytes(ReplyFields.at(entry, 0)),
                         IntStream.range(0, words.size() / 2)
                                 .mapToObj(i -> words.get(2 * i) + " = " + words.get(2 * i + 1))
                                 .collect(Collectors.joining("\n")))
@@ -184,14 +184,14 @@ public final class Values {
     }
 
     private List<JsonObject> indexed(Reply reply) {
-        List<String> elements = Replies.strings(reply);
+        List<String> elements = ReplyFields.strings(reply);
         return IntStream.range(0, elements.size())
                 .mapToObj(i -> row(Long.toString(position() + i), elements.get(i)))
                 .toList();
     }
 
     private List<JsonObject> paired(Reply reply) {
-        return Replies.pairs(reply).entrySet().stream()
+        return ReplyFields.pairs(reply).entrySet().stream()
                 .map(pair -> row(pair.getKey(), pair.getValue()))
                 .toList();
     }

@@ -1,7 +1,7 @@
 package dev.vedette.console.metrics;
 
-import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.metrics.MonitoringRoutes;
 import dev.vedette.wire.tls.CertificateInfo;
@@ -22,7 +22,7 @@ public final class ConsoleMonitoring {
      * nodes.
      */
     public static Router routes(
-            Vertx vertx, ClusterState cluster, Supplier<List<CertificateInfo>> certificates, LongSupplier clock) {
+            Vertx vertx, DeploymentState cluster, Supplier<List<CertificateInfo>> certificates, LongSupplier clock) {
         FailoverCounts failovers = new FailoverCounts(clock.getAsLong());
         return MonitoringRoutes.of(
                 vertx,

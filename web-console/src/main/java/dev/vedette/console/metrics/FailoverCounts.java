@@ -1,6 +1,6 @@
 package dev.vedette.console.metrics;
 
-import dev.vedette.console.observe.Failover;
+import dev.vedette.console.observe.FailoverRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,12 +21,12 @@ final class FailoverCounts {
      * @param lastMillis duration of the latest completed failover; 0 if none has completed
      */
     record Count(String master, long done, long aborted, boolean running, long lastMillis) {
-        Count with(Failover failover) {
-            boolean isDone = failover.phase() == Failover.Phase.DONE;
+        Count with(FailoverRecord failover) {
+            boolean isDone = failover.phase() == FailoverRecord.Phase.DONE;
             return new Count(
                     master,
                     done + (isDone ? 1 : 0),
-                    aborted + (failover.phase() == Failover.Phase.ABORTED ? 1 : 0),
+                    aborted + (failover.phase() == FailoverRecord.Phase.ABORTED ? 1 : 0),
                     running || failover.phase().isRunning(),
                     isDone ? failover.durationMillis() : lastMillis);
         }
@@ -34,7 +34,7 @@ final class FailoverCounts {
 
     private final long startedMillis;
     private final Map<String, Count> forgotten = new TreeMap<>();
-    private Map<Long, Failover> seen = new HashMap<>();
+    private Map<Long, FailoverRecord> seen = new HashMap<>();
 
     /** Ignores failovers that ended before {@code startedMillis}, such as those restored from an earlier run. */
     FailoverCounts(long startedMillis) {
@@ -45,8 +45,8 @@ final class FailoverCounts {
      * Updates the counts from the current history. Returns a count for each master that had a failover or is in {@code
      * masters}.
      */
-    List<Count> count(List<Failover> listed, List<String> masters) {
-        Map<Long, Failover> present = new HashMap<>();
+    List<Count> count(List<FailoverRecord> listed, List<String> masters) {
+        Map<Long, FailoverRecord> present = new HashMap<>();
         listed.stream()
                 .filter(failover -> failover.lastMillis() >= startedMillis)
                 .forEach(failover -> present.put(failover.number(), failover));
@@ -60,13 +60,13 @@ final class FailoverCounts {
         return new ArrayList<>(counts.values());
     }
 
-    private static List<Failover> inOrder(Map<Long, Failover> failovers) {
+    private static List<FailoverRecord> inOrder(Map<Long, FailoverRecord> failovers) {
         return failovers.values().stream()
-                .sorted(Comparator.comparingLong(Failover::number))
+                .sorted(Comparator.comparingLong(FailoverRecord::number))
                 .toList();
     }
 
-    private static void add(Map<String, Count> counts, Failover failover) {
+    private static void add(Map<String, Count> counts, FailoverRecord failover) {
         counts.put(
                 failover.master(),
                 counts.computeIfAbsent(failover.master(), FailoverCounts::none).with(failover));

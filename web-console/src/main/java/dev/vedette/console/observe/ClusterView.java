@@ -22,7 +22,7 @@ public record ClusterView(
         Reach reach,
         List<Family> families,
         List<NodeView> nodes,
-        List<Failover> failovers,
+        List<FailoverRecord> failovers,
         List<SeenEvent> events) {
 
     /** The console's own connectivity. An unreachable node indicates a node failure only in the state {@link #CONNECTED}. */

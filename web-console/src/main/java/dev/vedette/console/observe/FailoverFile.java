@@ -16,7 +16,7 @@ public final class FailoverFile {
     private final FileSystem files;
     private final String path;
     private final System.Logger log;
-    private List<Failover> kept = List.of();
+    private List<FailoverRecord> kept = List.of();
     private boolean busy;
     private boolean warned;
 
@@ -35,7 +35,7 @@ public final class FailoverFile {
      * Reads the history; returns an empty list if the file is missing or unreadable. Blocks, so call it only at
      * startup.
      */
-    public List<Failover> read() {
+    public List<FailoverRecord> read() {
         try {
             if (!path.isEmpty() && files.existsBlocking(path)) {
                 kept = new JsonArray(files.readFileBlocking(path))
@@ -50,8 +50,8 @@ public final class FailoverFile {
     }
 
     /** Writes the finished failovers in the background, if they have changed. */
-    public void keep(List<Failover> failovers) {
-        List<Failover> over = failovers.stream()
+    public void keep(List<FailoverRecord> failovers) {
+        List<FailoverRecord> over = failovers.stream()
                 .filter(failover -> !failover.phase().isRunning())
                 .toList();
         if (path.isEmpty() || busy || over.equals(kept)) {

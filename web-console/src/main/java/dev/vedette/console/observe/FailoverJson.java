@@ -14,7 +14,7 @@ public final class FailoverJson {
 
     private FailoverJson() {}
 
-    public static JsonObject of(Failover failover) {
+    public static JsonObject of(FailoverRecord failover) {
         JsonObject milestones = new JsonObject();
         failover.milestones()
                 .forEach((step, atMillis) -> milestones.put(step.name().toLowerCase(Locale.ROOT), atMillis));
@@ -54,23 +54,23 @@ public final class FailoverJson {
      *
      * @throws RuntimeException for any other shape
      */
-    static Failover read(JsonObject json) {
-        Map<Failover.Step, Long> milestones = new EnumMap<>(Failover.Step.class);
+    static FailoverRecord read(JsonObject json) {
+        Map<FailoverRecord.Step, Long> milestones = new EnumMap<>(FailoverRecord.Step.class);
         JsonObject steps = json.getJsonObject("milestones", new JsonObject());
         steps.fieldNames()
-                .forEach(name ->
-                        milestones.put(Failover.Step.valueOf(name.toUpperCase(Locale.ROOT)), steps.getLong(name)));
+                .forEach(name -> milestones.put(
+                        FailoverRecord.Step.valueOf(name.toUpperCase(Locale.ROOT)), steps.getLong(name)));
         List<SeenEvent> events = new ArrayList<>();
         for (Object each : json.getJsonArray("events", new JsonArray())) {
             events.add(readEvent((JsonObject) each));
         }
-        return new Failover(
+        return new FailoverRecord(
                 json.getLong("number"),
                 json.getString("master", ""),
                 json.getString("oldMaster", ""),
                 json.getString("newMaster", ""),
                 json.getString("leader", ""),
-                Failover.Phase.valueOf(json.getString("phase").toUpperCase(Locale.ROOT)),
+                FailoverRecord.Phase.valueOf(json.getString("phase").toUpperCase(Locale.ROOT)),
                 milestones,
                 json.getLong("started"),
                 json.getLong("last"),

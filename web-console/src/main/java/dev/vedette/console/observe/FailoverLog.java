@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Early phases are skipped in a manual failover, or if the console starts in the middle of one. Sentinels switch at
  * different times, so events within {@link #LINGER_MILLIS} after the end still belong to the failover.
  *
- * <p>The events supply the time. Not thread-safe; owned by {@link ClusterState}.
+ * <p>The events supply the time. Not thread-safe; owned by {@link DeploymentState}.
  */
 final class FailoverLog {
 
@@ -52,7 +52,7 @@ final class FailoverLog {
         final String master;
         final long startedMillis;
         final String oldMaster;
-        final Map<Failover.Step, Long> milestones = new EnumMap<>(Failover.Step.class);
+        final Map<FailoverRecord.Step, Long> milestones = new EnumMap<>(FailoverRecord.Step.class);
         final List<SeenEvent> events = new ArrayList<>();
         final Set<String> suspecting = new HashSet<>();
         /** When the old master was last seen accepting writes; 0 if unknown. */
@@ -71,17 +71,17 @@ final class FailoverLog {
         /** True once the outage behind an aborted attempt has ended, so the next attempt starts a new failover. */
         boolean over;
 
-        Failover.Phase phase = Failover.Phase.SUSPECTED;
+        FailoverRecord.Phase phase = FailoverRecord.Phase.SUSPECTED;
         String newMaster = "";
         String leader = "";
         long lastMillis;
 
         /** The stored record, if this failover was restored from an earlier run. */
         @Nullable
-        Failover restored;
+        FailoverRecord restored;
 
         @Nullable
-        Failover frozen;
+        FailoverRecord frozen;
 
         Draft(long number, String master, String oldMaster, long startedMillis) {
             this.number = number;
@@ -91,7 +91,7 @@ final class FailoverLog {
             this.lastMillis = startedMillis;
         }
 
-        void reached(Failover.Step step, long atMillis) {
+        void reached(FailoverRecord.Step step, long atMillis) {
             milestones.putIfAbsent(step, atMillis);
         }
 
@@ -111,7 +111,8 @@ final class FailoverLog {
             if (restored != null) {
                 return restored.cause();
             }
-            if (milestones.containsKey(Failover.Step.SDOWN) || milestones.containsKey(Failover.Step.ODOWN)) {
+            if (milestones.containsKey(FailoverRecord.Step.SDOWN)
+                    || milestones.containsKey(FailoverRecord.Step.ODOWN)) {
                 if (problem.isEmpty()) {
                     return Message.of(couldNotSave ? "cause.disk" : "cause.unreachable");
                 }
@@ -120,30 +121,33 @@ final class FailoverLog {
             if (!user.isEmpty()) {
                 return Message.of("cause.user", "user", user);
             }
-            return Message.of(milestones.containsKey(Failover.Step.TRY) ? "cause.manual" : "cause.roles");
+            return Message.of(milestones.containsKey(FailoverRecord.Step.TRY) ? "cause.manual" : "cause.roles");
         }
 
         private long writersMillis() {
             if (restored != null) {
                 return restored.writersMillis();
             }
-            if (writableUntilMillis == 0 || phase == Failover.Phase.CLEARED || phase == Failover.Phase.ABORTED) {
+            if (writableUntilMillis == 0
+                    || phase == FailoverRecord.Phase.CLEARED
+                    || phase == FailoverRecord.Phase.ABORTED) {
                 return -1;
             }
-            Long switched = milestones.get(Failover.Step.SWITCHED);
+            Long switched = milestones.get(FailoverRecord.Step.SWITCHED);
             long until = writableFromMillis > 0 ? writableFromMillis : switched == null ? lastMillis : switched;
             return Math.max(0, until - writableUntilMillis);
         }
 
         /** Returns whether the old master may still be accepting writes. */
         boolean isBeforePromotion() {
-            return phase.compareTo(Failover.Phase.PROMOTING) <= 0 && !milestones.containsKey(Failover.Step.SWITCHED);
+            return phase.compareTo(FailoverRecord.Phase.PROMOTING) <= 0
+                    && !milestones.containsKey(FailoverRecord.Step.SWITCHED);
         }
 
-        Failover freeze() {
-            Failover snapshot = frozen;
+        FailoverRecord freeze() {
+            FailoverRecord snapshot = frozen;
             if (snapshot == null) {
-                snapshot = new Failover(
+                snapshot = new FailoverRecord(
                         number,
                         master,
                         oldMaster,
@@ -181,8 +185,8 @@ final class FailoverLog {
     /**
      * Restores the history of an earlier run. Skips failovers that were in progress, because their outcome is unknown.
      */
-    void restore(List<Failover> failovers) {
-        for (Failover failover : failovers) {
+    void restore(List<FailoverRecord> failovers) {
+        for (FailoverRecord failover : failovers) {
             if (drafts.size() < FAILOVERS_MAX && !failover.phase().isRunning()) {
                 Draft draft =
                         new Draft(failover.number(), failover.master(), failover.oldMaster(), failover.startedMillis());
@@ -205,11 +209,11 @@ final class FailoverLog {
     /** Records that a server is a master and accepts writes. */
     void recordWritableMaster(String node, long nowMillis) {
         problems.remove(node);
-        if (writableMillis.size() < ClusterState.NODES_MAX || writableMillis.containsKey(node)) {
+        if (writableMillis.size() < DeploymentState.NODES_MAX || writableMillis.containsKey(node)) {
             writableMillis.put(node, nowMillis);
         }
         for (Draft draft : drafts) {
-            if (draft.oldMaster.equals(node) && draft.phase == Failover.Phase.ABORTED) {
+            if (draft.oldMaster.equals(node) && draft.phase == FailoverRecord.Phase.ABORTED) {
                 draft.over = true;
             } else if (draft.oldMaster.equals(node) && draft.phase.isRunning() && draft.isBeforePromotion()) {
                 draft.writableUntilMillis = nowMillis;
@@ -217,7 +221,7 @@ final class FailoverLog {
             } else if (draft.newMaster.equals(node)
                     && draft.writableFromMillis == 0
                     && !draft.over
-                    && draft.phase != Failover.Phase.CLEARED) {
+                    && draft.phase != FailoverRecord.Phase.CLEARED) {
                 draft.writableFromMillis = nowMillis;
                 draft.frozen = null;
             }
@@ -226,7 +230,7 @@ final class FailoverLog {
 
     /** Records why a node is unreachable, as the possible cause of a failover. */
     void recordPollFailure(String node, String problem) {
-        if (problems.size() < ClusterState.NODES_MAX) {
+        if (problems.size() < DeploymentState.NODES_MAX) {
             problems.put(node, problem);
         }
         for (Draft draft : drafts) {
@@ -240,7 +244,7 @@ final class FailoverLog {
     void recordDiskState(String node, boolean failing) {
         if (!failing) {
             cannotSave.remove(node);
-        } else if (cannotSave.size() < ClusterState.NODES_MAX) {
+        } else if (cannotSave.size() < DeploymentState.NODES_MAX) {
             cannotSave.add(node);
         }
     }
@@ -252,7 +256,8 @@ final class FailoverLog {
     /** Records that a demoted master discarded writes that its new master did not have. */
     void lost(String node, long writes) {
         drafts.stream()
-                .filter(draft -> draft.oldMaster.equals(node) && draft.milestones.containsKey(Failover.Step.SWITCHED))
+                .filter(draft ->
+                        draft.oldMaster.equals(node) && draft.milestones.containsKey(FailoverRecord.Step.SWITCHED))
                 .findFirst()
                 .ifPresent(draft -> {
                     draft.lostWrites += writes;
@@ -268,7 +273,7 @@ final class FailoverLog {
                 if (about.kind().equals("master")) {
                     Draft draft = begun(about, event);
                     draft.suspecting.add(event.source());
-                    draft.reached(Failover.Step.SDOWN, event.atMillis());
+                    draft.reached(FailoverRecord.Step.SDOWN, event.atMillis());
                     draft.add(event);
                 } else {
                     follow(about.master(), event);
@@ -277,15 +282,15 @@ final class FailoverLog {
             case "+odown" -> {
                 Draft draft = begun(about, event);
                 draft.suspecting.add(event.source());
-                draft.reached(Failover.Step.ODOWN, event.atMillis());
-                raise(draft, Failover.Phase.AGREED);
+                draft.reached(FailoverRecord.Step.ODOWN, event.atMillis());
+                raise(draft, FailoverRecord.Phase.AGREED);
                 draft.add(event);
             }
             case "-odown" -> {
                 Draft draft = latest(about.master(), event.atMillis());
                 if (draft != null) {
-                    if (draft.phase == Failover.Phase.AGREED) {
-                        draft.phase = Failover.Phase.SUSPECTED;
+                    if (draft.phase == FailoverRecord.Phase.AGREED) {
+                        draft.phase = FailoverRecord.Phase.SUSPECTED;
                     }
                     draft.add(event);
                 }
@@ -295,9 +300,9 @@ final class FailoverLog {
                 if (draft != null) {
                     if (about.kind().equals("master")) {
                         draft.suspecting.remove(event.source());
-                        draft.over |= draft.suspecting.isEmpty() && draft.phase == Failover.Phase.ABORTED;
-                        if (draft.suspecting.isEmpty() && draft.phase.compareTo(Failover.Phase.ELECTING) < 0) {
-                            draft.phase = Failover.Phase.CLEARED;
+                        draft.over |= draft.suspecting.isEmpty() && draft.phase == FailoverRecord.Phase.ABORTED;
+                        if (draft.suspecting.isEmpty() && draft.phase.compareTo(FailoverRecord.Phase.ELECTING) < 0) {
+                            draft.phase = FailoverRecord.Phase.CLEARED;
                         }
                     }
                     draft.add(event);
@@ -305,43 +310,43 @@ final class FailoverLog {
             }
             case "+try-failover" -> {
                 Draft draft = begun(about, event);
-                if (draft.phase == Failover.Phase.ABORTED) {
-                    draft.phase = Failover.Phase.ELECTING;
+                if (draft.phase == FailoverRecord.Phase.ABORTED) {
+                    draft.phase = FailoverRecord.Phase.ELECTING;
                     draft.leader = "";
                     draft.newMaster = "";
                 }
-                draft.reached(Failover.Step.TRY, event.atMillis());
-                raise(draft, Failover.Phase.ELECTING);
+                draft.reached(FailoverRecord.Step.TRY, event.atMillis());
+                raise(draft, FailoverRecord.Phase.ELECTING);
                 draft.add(event);
             }
             case "+elected-leader" -> {
                 Draft draft = begun(about, event);
                 draft.leader = event.source();
-                draft.reached(Failover.Step.ELECTED, event.atMillis());
-                raise(draft, Failover.Phase.PROMOTING);
+                draft.reached(FailoverRecord.Step.ELECTED, event.atMillis());
+                raise(draft, FailoverRecord.Phase.PROMOTING);
                 draft.add(event);
             }
             case "+selected-slave" -> {
                 Draft draft = begun(about, event);
                 draft.leader = event.source();
                 draft.newMaster = about.instance();
-                draft.reached(Failover.Step.SELECTED, event.atMillis());
-                raise(draft, Failover.Phase.PROMOTING);
+                draft.reached(FailoverRecord.Step.SELECTED, event.atMillis());
+                raise(draft, FailoverRecord.Phase.PROMOTING);
                 draft.add(event);
             }
             case "+promoted-slave" -> {
                 Draft draft = begun(about, event);
                 draft.newMaster = about.instance();
-                draft.reached(Failover.Step.PROMOTED, event.atMillis());
-                raise(draft, Failover.Phase.RECONFIGURING);
+                draft.reached(FailoverRecord.Step.PROMOTED, event.atMillis());
+                raise(draft, FailoverRecord.Phase.RECONFIGURING);
                 draft.add(event);
             }
             case "+failover-end", "+failover-end-for-timeout" -> {
                 Draft draft = latest(about.master(), event.atMillis());
                 if (draft != null) {
-                    draft.reached(Failover.Step.END, event.atMillis());
-                    if (draft.milestones.containsKey(Failover.Step.SWITCHED)) {
-                        draft.phase = Failover.Phase.DONE;
+                    draft.reached(FailoverRecord.Step.END, event.atMillis());
+                    if (draft.milestones.containsKey(FailoverRecord.Step.SWITCHED)) {
+                        draft.phase = FailoverRecord.Phase.DONE;
                     }
                     draft.add(event);
                 }
@@ -357,7 +362,7 @@ final class FailoverLog {
             case "+reset-master", "-monitor" -> {
                 Draft draft = latest(about.master(), event.atMillis());
                 if (draft != null && draft.phase.isRunning()) {
-                    draft.phase = Failover.Phase.CLEARED;
+                    draft.phase = FailoverRecord.Phase.CLEARED;
                     draft.add(event);
                 }
             }
@@ -368,7 +373,7 @@ final class FailoverLog {
                         // A candidate that lost the election does not abort the failover that another sentinel leads.
                         if (draft.phase.isRunning()
                                 && (draft.leader.isEmpty() || draft.leader.equals(event.source()))) {
-                            draft.phase = Failover.Phase.ABORTED;
+                            draft.phase = FailoverRecord.Phase.ABORTED;
                         }
                         draft.add(event);
                     }
@@ -392,16 +397,16 @@ final class FailoverLog {
     void tick(long nowMillis) {
         for (Draft draft : drafts) {
             if (draft.phase.isRunning()
-                    && draft.milestones.containsKey(Failover.Step.SWITCHED)
+                    && draft.milestones.containsKey(FailoverRecord.Step.SWITCHED)
                     && nowMillis - draft.lastMillis > QUIET_MILLIS) {
-                draft.phase = Failover.Phase.DONE;
+                draft.phase = FailoverRecord.Phase.DONE;
                 draft.frozen = null;
             }
         }
     }
 
     /** Returns the history, newest first. */
-    List<Failover> failovers() {
+    List<FailoverRecord> failovers() {
         return drafts.stream().map(Draft::freeze).toList();
     }
 
@@ -416,17 +421,17 @@ final class FailoverLog {
         if (draft == null && isKnown(words[0], from, to)) {
             return; // A late event from a sentinel that was partitioned.
         }
-        if (draft == null || (draft.phase == Failover.Phase.CLEARED)) {
+        if (draft == null || (draft.phase == FailoverRecord.Phase.CLEARED)) {
             draft = begin(words[0], from, event);
         }
         draft.newMaster = to;
-        draft.reached(Failover.Step.SWITCHED, event.atMillis());
+        draft.reached(FailoverRecord.Step.SWITCHED, event.atMillis());
         if (draft.leader.isEmpty()
                 || draft.leader.equals(event.source())
-                || draft.milestones.containsKey(Failover.Step.END)) {
-            draft.phase = Failover.Phase.DONE;
+                || draft.milestones.containsKey(FailoverRecord.Step.END)) {
+            draft.phase = FailoverRecord.Phase.DONE;
         } else {
-            raise(draft, Failover.Phase.RECONFIGURING);
+            raise(draft, FailoverRecord.Phase.RECONFIGURING);
         }
         draft.add(event);
     }
@@ -446,8 +451,8 @@ final class FailoverLog {
         if (draft != null) {
             boolean sameMaster = draft.oldMaster.equals(about.masterAddress())
                     || about.masterAddress().isEmpty();
-            boolean late = draft.phase == Failover.Phase.DONE && sameMaster;
-            boolean again = draft.phase == Failover.Phase.ABORTED && sameMaster && !draft.over;
+            boolean late = draft.phase == FailoverRecord.Phase.DONE && sameMaster;
+            boolean again = draft.phase == FailoverRecord.Phase.ABORTED && sameMaster && !draft.over;
             if (draft.phase.isRunning() || late || again) {
                 return draft;
             }
@@ -456,7 +461,7 @@ final class FailoverLog {
             // If the master has been down since an aborted attempt, this is the same outage, however old that attempt
             // is.
             if (earlier.master.equals(about.master())) {
-                if (earlier.phase == Failover.Phase.ABORTED
+                if (earlier.phase == FailoverRecord.Phase.ABORTED
                         && !earlier.over
                         && earlier.oldMaster.equals(about.masterAddress())) {
                     return earlier;
@@ -501,7 +506,7 @@ final class FailoverLog {
         return null;
     }
 
-    private static void raise(Draft draft, Failover.Phase phase) {
+    private static void raise(Draft draft, FailoverRecord.Phase phase) {
         if (draft.phase.isRunning() && draft.phase.compareTo(phase) < 0) {
             draft.phase = phase;
         }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * <p>The highest configuration epoch wins while it is recent or a reachable sentinel confirms it. Otherwise the address
  * that most sentinels report wins, and a tie goes to the most recent change. Not thread-safe; owned by {@link
- * ClusterState}.
+ * DeploymentState}.
  */
 final class Masters {
 

@@ -1,6 +1,6 @@
 package dev.vedette.console.observe;
 
-import dev.vedette.bus.cluster.ClusterBus;
+import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.NodeAddresses;

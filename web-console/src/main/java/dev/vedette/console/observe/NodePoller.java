@@ -1,8 +1,8 @@
 package dev.vedette.console.observe;
 
 import dev.vedette.console.settings.ConsoleCertificates;
+import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.NodeLogin;
-import dev.vedette.console.settings.Settings;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import dev.vedette.wire.resp.Reply;
@@ -186,7 +186,7 @@ public final class NodePoller {
     }
 
     private final Vertx vertx;
-    private final Settings options;
+    private final ConsoleSettings options;
     private final NetClient client;
     private final @Nullable Encryption encryption;
     private final Consumer<NodeStatus> onStatus;
@@ -212,7 +212,7 @@ public final class NodePoller {
      */
     public NodePoller(
             Vertx vertx,
-            Settings options,
+            ConsoleSettings options,
             ConsoleCertificates tls,
             Consumer<NodeStatus> onStatus,
             Consumer<SentinelEvent> onEvent,

@@ -12,12 +12,12 @@ import java.util.TreeMap;
 final class NodeViews {
 
     private final Map<String, TrackedNode> nodes;
-    private final Topology topology;
+    private final ReplicationLinks topology;
     private final Masters masters;
     private final Map<String, String> named;
-    private final List<Failover> failovers;
-    private final EventLog events;
-    private final Map<String, Map<String, Topology.Attached>> attached = new HashMap<>();
+    private final List<FailoverRecord> failovers;
+    private final RecentEvents events;
+    private final Map<String, Map<String, ReplicationLinks.Attached>> attached = new HashMap<>();
     private final Map<String, NodeView> views = new TreeMap<>(NodeId.BY_HOST_AND_PORT);
 
     /** {@code named} holds the ID of the current master for each master name. */
@@ -25,10 +25,10 @@ final class NodeViews {
             Map<String, TrackedNode> nodes,
             Masters masters,
             Map<String, String> named,
-            List<Failover> failovers,
-            EventLog events) {
+            List<FailoverRecord> failovers,
+            RecentEvents events) {
         this.nodes = nodes;
-        this.topology = new Topology(nodes);
+        this.topology = new ReplicationLinks(nodes);
         this.masters = masters;
         this.named = named;
         this.failovers = failovers;
@@ -132,7 +132,8 @@ final class NodeViews {
         long lagBytes = -1;
         long lagSeconds = -1;
         TrackedNode masterNode = nodes.get(master);
-        Topology.Attached entry = attached.getOrDefault(master, Map.of()).get(node.id);
+        ReplicationLinks.Attached entry =
+                attached.getOrDefault(master, Map.of()).get(node.id);
         if (masterNode != null && masterNode.seenMillis > 0) {
             long confirmed = entry != null ? entry.offset() : node.offset();
             lagBytes = Math.max(0, masterNode.offset() - confirmed);
@@ -153,7 +154,7 @@ final class NodeViews {
      */
     private void addMentioned() {
         attached.forEach((master, replicas) -> replicas.forEach((id, entry) -> {
-            if (views.size() < ClusterState.NODES_MAX && !views.containsKey(id)) {
+            if (views.size() < DeploymentState.NODES_MAX && !views.containsKey(id)) {
                 TrackedNode masterNode = nodes.get(master);
                 long masterOffset = masterNode == null ? 0 : masterNode.offset();
                 NodeView.Following following = new NodeView.Following(
@@ -167,7 +168,7 @@ final class NodeViews {
         }));
         for (TrackedNode node : nodes.values()) {
             String master = node.isReplica() && !node.silent ? topology.masterOf(node) : "";
-            if (!master.isEmpty() && views.size() < ClusterState.NODES_MAX && !views.containsKey(master)) {
+            if (!master.isEmpty() && views.size() < DeploymentState.NODES_MAX && !views.containsKey(master)) {
                 views.put(
                         master,
                         mentioned(
@@ -178,7 +179,7 @@ final class NodeViews {
             }
             if (node.isSentinel() && !node.silent) {
                 for (NodeView.SentinelView sentinelView : node.sentinelViews()) {
-                    if (views.size() < ClusterState.NODES_MAX && !views.containsKey(sentinelView.address())) {
+                    if (views.size() < DeploymentState.NODES_MAX && !views.containsKey(sentinelView.address())) {
                         views.put(
                                 sentinelView.address(),
                                 mentioned(
@@ -196,14 +197,14 @@ final class NodeViews {
     private void addListed(Collection<SentinelPoller.MemberList> memberLists) {
         for (SentinelPoller.MemberList memberList : memberLists) {
             memberList.replicas().forEach(replica -> {
-                if (views.size() < ClusterState.NODES_MAX && !views.containsKey(replica.id())) {
+                if (views.size() < DeploymentState.NODES_MAX && !views.containsKey(replica.id())) {
                     NodeView.Following following =
                             new NodeView.Following(memberList.master(), replica.alive() ? "up" : "down", -1, -1, -1);
                     views.put(replica.id(), mentioned(replica.id(), "replica", following, 0));
                 }
             });
             memberList.sentinels().forEach(sentinel -> {
-                if (views.size() < ClusterState.NODES_MAX && !views.containsKey(sentinel.id())) {
+                if (views.size() < DeploymentState.NODES_MAX && !views.containsKey(sentinel.id())) {
                     views.put(sentinel.id(), mentioned(sentinel.id(), "sentinel", reached(sentinel.alive()), 0));
                 }
             });

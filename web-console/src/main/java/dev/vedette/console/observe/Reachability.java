@@ -45,14 +45,14 @@ final class Reachability {
             return ClusterView.Reach.NEVER_CONNECTED;
         }
         if (telling
-                && nowMillis - elsewhereMillis > ClusterState.ASK_AFTER_MILLIS
+                && nowMillis - elsewhereMillis > DeploymentState.ASK_AFTER_MILLIS
                 && elsewhere.stream().allMatch(node -> node.silent)) {
             return ClusterView.Reach.PARTITIONED;
         }
-        if (telling && nowMillis - elsewhereMillis > ClusterState.ASK_AFTER_MILLIS) {
+        if (telling && nowMillis - elsewhereMillis > DeploymentState.ASK_AFTER_MILLIS) {
             return ClusterView.Reach.PROBING;
         }
-        return nowMillis - Math.max(startedMillis, contactMillis) < ClusterState.SETTLE_MILLIS
+        return nowMillis - Math.max(startedMillis, contactMillis) < DeploymentState.SETTLE_MILLIS
                 ? ClusterView.Reach.SETTLING
                 : ClusterView.Reach.CONNECTED;
     }

@@ -150,7 +150,7 @@ public final class SentinelPoller {
         return reply.elements().stream()
                 .map(SentinelPoller::fields)
                 .filter(fields -> fields.containsKey("port"))
-                .limit(ClusterState.NODES_MAX)
+                .limit(DeploymentState.NODES_MAX)
                 .map(fields -> new Entry(
                         id(fields),
                         !fields.getOrDefault("flags", "").matches(".*(s_down|o_down|disconnected).*"),

@@ -43,7 +43,7 @@ final class TrackedNode {
     Probed probed = Probed.NOTHING;
     private final Map<String, NodeView.SentinelView> sentinelViews = new HashMap<>();
     InfoFields info = InfoFields.EMPTY;
-    final History history = new History();
+    final MetricSamples history = new MetricSamples();
 
     TrackedNode(String id, String address, String kind, NodeView.Via via) {
         this.id = id;
@@ -74,7 +74,7 @@ final class TrackedNode {
     }
 
     boolean isOnBus(long nowMillis) {
-        return busMillis > 0 && nowMillis - busMillis <= ClusterState.ASK_AFTER_MILLIS;
+        return busMillis > 0 && nowMillis - busMillis <= DeploymentState.ASK_AFTER_MILLIS;
     }
 
     Message label() {

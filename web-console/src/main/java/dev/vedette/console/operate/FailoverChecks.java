@@ -1,6 +1,6 @@
 package dev.vedette.console.operate;
 
-import dev.vedette.console.observe.WriteQuorum;
+import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.text.Message;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,9 +16,9 @@ final class FailoverChecks {
     private final Situation family;
     private final Situation.Server master;
     private final Situation.Server target;
-    private final Plan plan;
+    private final OperationPlan plan;
 
-    FailoverChecks(Situation family, Plan plan) {
+    FailoverChecks(Situation family, OperationPlan plan) {
         this.family = family;
         this.master = family.master();
         this.target = family.target();
@@ -122,7 +122,7 @@ final class FailoverChecks {
     }
 
     private void inSyncSet() {
-        WriteQuorum mode = master.writeQuorum();
+        QuorumFields mode = master.writeQuorum();
         if (mode.status().equals("activating")) {
             plan.stop("Quorum", Message.of("check.activating"));
         } else if (mode.isActive() && !family.guarded()) {

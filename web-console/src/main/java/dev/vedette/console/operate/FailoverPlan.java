@@ -1,7 +1,7 @@
 package dev.vedette.console.operate;
 
 import dev.vedette.console.client.NodeSession;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -36,7 +36,7 @@ final class FailoverPlan {
     private final Situation.Server master;
     private final Situation.Server target;
     private final String name;
-    private final Plan plan = new Plan();
+    private final OperationPlan plan = new OperationPlan();
 
     private FailoverPlan(Situation family) {
         this.family = family;
@@ -45,11 +45,11 @@ final class FailoverPlan {
         this.name = ByteText.encode(family.name());
     }
 
-    static Plan of(Situation family) {
+    static OperationPlan of(Situation family) {
         return new FailoverPlan(family).make();
     }
 
-    private Plan make() {
+    private OperationPlan make() {
         new FailoverChecks(family, plan).run();
         if (plan.isStopped()) {
             return plan;
@@ -100,7 +100,7 @@ final class FailoverPlan {
                 Message.of("wait.announced"),
                 SENTINEL_MILLIS,
                 nodes -> nodes.with(leader.id(), node -> node.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name))
-                        .map(address -> Replies.strings(address).equals(leader.addressOf(target)))));
+                        .map(address -> ReplyFields.strings(address).equals(leader.addressOf(target)))));
         plan.effect(Message.of("effect.clients"));
     }
 
@@ -144,10 +144,12 @@ final class FailoverPlan {
 
     private boolean isPreferred(Reply replicas) {
         Map.Entry<Long, List<Map<String, String>>> best = replicas.elements().stream()
-                .map(Replies::pairs)
+                .map(ReplyFields::pairs)
                 .filter(replica -> "slave".equals(replica.get("flags")))
                 .collect(Collectors.groupingBy(
-                        replica -> Replies.number(replica.get("slave-priority")), TreeMap::new, Collectors.toList()))
+                        replica -> ReplyFields.number(replica.get("slave-priority")),
+                        TreeMap::new,
+                        Collectors.toList()))
                 .higherEntry(0L);
         return best != null && best.getValue().stream().allMatch(target::is);
     }

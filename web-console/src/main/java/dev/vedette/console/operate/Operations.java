@@ -52,7 +52,7 @@ public final class Operations {
 
     /** Returns the plan as a dry run, without changing anything. */
     public Future<JsonObject> dryRun(ApiRequest request) {
-        return plan(request, family(request)).map(Plan::toJson);
+        return plan(request, family(request)).map(OperationPlan::toJson);
     }
 
     /**
@@ -65,7 +65,7 @@ public final class Operations {
         if (!Collections.disjoint(busyServers, servers)) {
             throw new Refusal(409, Message.of("operation.busy"));
         }
-        Future<Plan> planned = plan(request, family);
+        Future<OperationPlan> planned = plan(request, family);
         busyServers.addAll(servers);
         return planned.compose(plan -> {
                     String operation = request.text("operation");
@@ -100,25 +100,25 @@ public final class Operations {
                 .orElseThrow(() -> new Refusal(400, Message.of("operation.sentinel")));
     }
 
-    private Future<Plan> plan(ApiRequest request, FamilyGroup family) {
+    private Future<OperationPlan> plan(ApiRequest request, FamilyGroup family) {
         return planner(request)
                 .compose(planner -> survey.of(family, request.text("node")).map(situation -> {
                     if (situation.target().answers()) {
                         return planner.apply(situation);
                     }
-                    Plan plan = new Plan();
+                    OperationPlan plan = new OperationPlan();
                     plan.stop("Node", situation.target().problem());
                     return plan;
                 }));
     }
 
-    private Future<Function<Situation, Plan>> planner(ApiRequest request) {
+    private Future<Function<Situation, OperationPlan>> planner(ApiRequest request) {
         if (request.text("operation").equals("add")) {
             return adding(request);
         }
         long seconds = request.number("seconds", 10, 1, 300);
         long priority = request.number("priority", 100, 1, Integer.MAX_VALUE);
-        Function<Situation, Plan> planner = switch (request.text("operation")) {
+        Function<Situation, OperationPlan> planner = switch (request.text("operation")) {
             case "failover" -> FailoverPlan::of;
             case "save" -> RoutinePlans::save;
             case "rewrite" -> RoutinePlans::rewriteAppendOnlyFile;
@@ -136,7 +136,7 @@ public final class Operations {
      * Plans the addition of a replica. Requires an administrator, because it erases that server's data and sends the
      * console's credentials to an address that the caller chooses.
      */
-    private Future<Function<Situation, Plan>> adding(ApiRequest request) {
+    private Future<Function<Situation, OperationPlan>> adding(ApiRequest request) {
         request.require(Role.ADMINISTRATOR);
         String address = request.text("address").strip();
         if (!ADDRESS.matcher(address).matches()) {

@@ -4,7 +4,7 @@ import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.text.Message;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
@@ -41,7 +41,7 @@ final class PlanRun {
      * <p>Every command is written to the audit log as it is sent. An audit failure blocks only the first command,
      * because abandoning a failover halfway would do more harm than a gap in the log.
      */
-    Future<JsonObject> run(Plan plan) {
+    Future<JsonObject> run(OperationPlan plan) {
         Future<Void> progress = Future.succeededFuture();
         for (Step step : plan.steps()) {
             progress = progress.compose(before -> aborted ? skip() : take(step));
@@ -82,7 +82,7 @@ final class PlanRun {
                             .onSuccess(reply -> onAccepted.accept(step))
                             .onFailure(cause -> request.audit(step.node(), step.command(), "failed"));
                 })
-                .map(reply -> Escapes.line(Replies.bytes(reply)));
+                .map(reply -> Escapes.line(ReplyFields.bytes(reply)));
     }
 
     /**

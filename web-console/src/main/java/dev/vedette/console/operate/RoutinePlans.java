@@ -1,7 +1,7 @@
 package dev.vedette.console.operate;
 
 import dev.vedette.console.client.NodeSession;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import java.util.Map;
@@ -13,9 +13,9 @@ final class RoutinePlans {
 
     private RoutinePlans() {}
 
-    static Plan save(Situation family) {
+    static OperationPlan save(Situation family) {
         Situation.Server server = family.target();
-        Plan plan = new Plan();
+        OperationPlan plan = new OperationPlan();
         if (server.info().text("rdb_bgsave_in_progress").equals("1")) {
             plan.stop("Persistence", Message.of("check.saving"));
         } else if (server.info().text("rdb_last_bgsave_status").equals("err")) {
@@ -26,9 +26,9 @@ final class RoutinePlans {
         return plan;
     }
 
-    static Plan rewriteAppendOnlyFile(Situation family) {
+    static OperationPlan rewriteAppendOnlyFile(Situation family) {
         Situation.Server server = family.target();
-        Plan plan = new Plan();
+        OperationPlan plan = new OperationPlan();
         if (server.info().text("aof_rewrite_in_progress").equals("1")) {
             plan.stop("Persistence", Message.of("check.rewriting"));
         } else if (!server.info().text("aof_enabled").equals("1")) {
@@ -39,9 +39,9 @@ final class RoutinePlans {
         return plan;
     }
 
-    static Plan rewriteConfig(Situation family) {
+    static OperationPlan rewriteConfig(Situation family) {
         Situation.Server server = family.target();
-        Plan plan = new Plan();
+        OperationPlan plan = new OperationPlan();
         if (!server.hasConfigFile()) {
             plan.stop("Configuration", Message.of("check.no-config-file", "node", server));
         }
@@ -50,9 +50,9 @@ final class RoutinePlans {
         return plan;
     }
 
-    static Plan pause(Situation family, long seconds) {
+    static OperationPlan pause(Situation family, long seconds) {
         Situation.Server server = family.target();
-        Plan plan = new Plan();
+        OperationPlan plan = new OperationPlan();
         if (!server.isMaster()) {
             plan.stop("Role", Message.of("check.not-master", "node", server));
         }
@@ -60,7 +60,7 @@ final class RoutinePlans {
         // A paused Redis blocks a sentinel's hello PUBLISH, and with it the PINGs queued behind it. Vedette does not.
         family.sentinels().stream()
                 .filter(sentinel -> !server.isVedette())
-                .mapToLong(sentinel -> Replies.number(sentinel.master().get("down-after-milliseconds")))
+                .mapToLong(sentinel -> ReplyFields.number(sentinel.master().get("down-after-milliseconds")))
                 .filter(downAfterMillis -> (seconds + 1) * 1000 > downAfterMillis)
                 .min()
                 .ifPresent(downAfterMillis ->
@@ -70,15 +70,15 @@ final class RoutinePlans {
         return plan;
     }
 
-    static Plan resume(Situation family) {
-        Plan plan = new Plan();
+    static OperationPlan resume(Situation family) {
+        OperationPlan plan = new OperationPlan();
         plan.then(Step.send(family.target().id(), "CLIENT", "UNPAUSE"));
         plan.effect(Message.of("effect.resume"));
         return plan;
     }
 
-    static Plan takeOut(Situation family) {
-        Plan plan = announce(family.target(), "no", 0);
+    static OperationPlan takeOut(Situation family) {
+        OperationPlan plan = announce(family.target(), "no", 0);
         long left = family.siblings().stream()
                 .filter(other -> other.isLinked()
                         && other.priority() > 0
@@ -95,8 +95,8 @@ final class RoutinePlans {
         return plan;
     }
 
-    static Plan putBack(Situation family, long priority) {
-        Plan plan = announce(family.target(), "yes", priority);
+    static OperationPlan putBack(Situation family, long priority) {
+        OperationPlan plan = announce(family.target(), "yes", priority);
         if (!family.target().isLinked()) {
             plan.warn("Lag", Message.of("check.link-down", "node", family.target()));
         }
@@ -104,8 +104,8 @@ final class RoutinePlans {
         return plan;
     }
 
-    private static Plan announce(Situation.Server replica, String announced, long priority) {
-        Plan plan = new Plan();
+    private static OperationPlan announce(Situation.Server replica, String announced, long priority) {
+        OperationPlan plan = new OperationPlan();
         if (!replica.isReplica()) {
             plan.stop("Role", Message.of("check.not-replica", "node", replica));
         }
@@ -119,9 +119,9 @@ final class RoutinePlans {
     /**
      * Makes {@code newcomer} a replica of the target. {@code guardedElsewhere} is true if sentinels already monitor it.
      */
-    static Plan add(Situation family, Situation.Server newcomer, boolean guardedElsewhere) {
+    static OperationPlan add(Situation family, Situation.Server newcomer, boolean guardedElsewhere) {
         Situation.Server master = family.target();
-        Plan plan = new Plan();
+        OperationPlan plan = new OperationPlan();
         if (!master.isMaster()) {
             plan.stop("Role", Message.of("check.not-master", "node", master));
         } else if (!newcomer.answers()) {
@@ -151,9 +151,10 @@ final class RoutinePlans {
         return plan;
     }
 
-    private static void checkNewcomer(Plan plan, Situation.Server newcomer, Situation.Server master) {
+    private static void checkNewcomer(OperationPlan plan, Situation.Server newcomer, Situation.Server master) {
         long keys = newcomer.info().sections().getOrDefault("Keyspace", Map.of()).values().stream()
-                .mapToLong(database -> Replies.number(InfoFields.parts(database).get("keys")))
+                .mapToLong(database ->
+                        ReplyFields.number(InfoFields.parts(database).get("keys")))
                 .sum();
         if (keys > 0) {
             plan.warn("Data", Message.of("check.keys-lost", "node", newcomer, "count", keys));
@@ -175,7 +176,7 @@ final class RoutinePlans {
     }
 
     /** Stops the plan if {@code follower} has no password for its future master, which requires one. */
-    static void checkPassword(Plan plan, Situation.Server follower, Situation.Server master) {
+    static void checkPassword(OperationPlan plan, Situation.Server follower, Situation.Server master) {
         String password = master.setting("requirepass");
         if (!password.isEmpty()
                 && !follower.config().isEmpty()
@@ -184,7 +185,7 @@ final class RoutinePlans {
         }
     }
 
-    private static void checkVersion(Plan plan, Situation.Server server) {
+    private static void checkVersion(OperationPlan plan, Situation.Server server) {
         if (!server.isAtLeast62()) {
             plan.stop("Versions", Message.of("check.too-old"));
         }

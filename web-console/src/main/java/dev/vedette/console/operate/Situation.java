@@ -1,7 +1,7 @@
 package dev.vedette.console.operate;
 
 import dev.vedette.console.observe.NodeView;
-import dev.vedette.console.observe.WriteQuorum;
+import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.settings.Addresses;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
@@ -51,8 +51,8 @@ record Situation(
             return info.number("cluster_enabled", 0) == 1;
         }
 
-        WriteQuorum writeQuorum() {
-            return WriteQuorum.of(info);
+        QuorumFields writeQuorum() {
+            return QuorumFields.of(info);
         }
 
         boolean hasConfigFile() {

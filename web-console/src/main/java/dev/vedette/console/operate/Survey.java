@@ -3,7 +3,7 @@ package dev.vedette.console.operate;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.text.Message;
@@ -66,7 +66,7 @@ final class Survey {
     private static Future<Situation.Server> server(NodeSession node) {
         return node.info()
                 .compose(info -> node.call(List.of("CONFIG", "GET", "*"))
-                        .map(config -> new Situation.Server(node.id(), Message.NONE, info, Replies.pairs(config))));
+                        .map(config -> new Situation.Server(node.id(), Message.NONE, info, ReplyFields.pairs(config))));
     }
 
     private static Situation.Server absent(String id, Message problem) {
@@ -83,10 +83,10 @@ final class Survey {
                         .map(replies -> new Situation.Sentinel(
                                 view.id(),
                                 !view.info().text("vedette_version").isEmpty(),
-                                Replies.bytes(replies.get(0)),
-                                Replies.pairs(node.unlessError(replies.get(1))),
+                                ReplyFields.bytes(replies.get(0)),
+                                ReplyFields.pairs(node.unlessError(replies.get(1))),
                                 replies.get(2).elements().stream()
-                                        .map(Replies::pairs)
+                                        .map(ReplyFields::pairs)
                                         .toList())));
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.console.outbound;
 
+import dev.vedette.wire.tls.TrustedCas;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;

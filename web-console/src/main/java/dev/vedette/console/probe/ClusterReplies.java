@@ -1,6 +1,6 @@
 package dev.vedette.console.probe;
 
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.ShardMap;
 import dev.vedette.console.observe.SlotMigration;
@@ -36,9 +36,9 @@ final class ClusterReplies {
         }
         return new ShardMap(reply.elements().stream()
                 .map(shard -> new ShardMap.Shard(
-                        ranges(Replies.field(shard, "slots")),
-                        Replies.field(shard, "nodes").elements().stream()
-                                .map(node -> member(Replies.pairs(node), queriedHost, tls))
+                        ranges(ReplyFields.field(shard, "slots")),
+                        ReplyFields.field(shard, "nodes").elements().stream()
+                                .map(node -> member(ReplyFields.pairs(node), queriedHost, tls))
                                 .flatMap(Optional::stream)
                                 .toList()))
                 .filter(shard -> !shard.members().isEmpty())
@@ -50,7 +50,7 @@ final class ClusterReplies {
 
     private static List<ShardMap.Range> ranges(Reply bounds) {
         List<Long> numbers =
-                Replies.strings(bounds).stream().map(Replies::number).toList();
+                ReplyFields.strings(bounds).stream().map(ReplyFields::number).toList();
         return IntStream.range(0, numbers.size() / 2)
                 .mapToObj(i -> new ShardMap.Range(
                         numbers.get(2 * i).intValue(), numbers.get(2 * i + 1).intValue()))
@@ -59,7 +59,8 @@ final class ClusterReplies {
     }
 
     private static Optional<ShardMap.Member> member(Map<String, String> fields, String queriedHost, boolean tls) {
-        long port = Replies.number(tls && fields.containsKey("tls-port") ? fields.get("tls-port") : fields.get("port"));
+        long port =
+                ReplyFields.number(tls && fields.containsKey("tls-port") ? fields.get("tls-port") : fields.get("port"));
         String ip = fields.getOrDefault("ip", "");
         return port <= 0
                 ? Optional.empty()
@@ -73,7 +74,7 @@ final class ClusterReplies {
     /** Parses CLUSTER GETSLOTMIGRATIONS, without the migrations that have ended. Servers that lack the command have none. */
     static List<SlotMigration> migrations(Reply reply) {
         return reply.elements().stream()
-                .map(Replies::pairs)
+                .map(ReplyFields::pairs)
                 .filter(fields -> !FINISHED.contains(fields.getOrDefault("state", "")))
                 .map(fields -> new SlotMigration(
                         fields.getOrDefault("name", ""),
@@ -81,7 +82,7 @@ final class ClusterReplies {
                         fields.getOrDefault("source_node", ""),
                         fields.getOrDefault("target_node", ""),
                         fields.getOrDefault("state", ""),
-                        1000 * Replies.number(fields.get("create_time")),
+                        1000 * ReplyFields.number(fields.get("create_time")),
                         copied(fields, "keys_copied"),
                         copied(fields, "keys_total")))
                 .toList();
@@ -91,12 +92,12 @@ final class ClusterReplies {
     static ClusterVoters voters(Reply voters, Reply nodes, ShardMap shards) {
         Map<String, String> idByClusterPort = new HashMap<>();
         NODE_LINE
-                .matcher(Replies.bytes(nodes))
+                .matcher(ReplyFields.bytes(nodes))
                 .results()
                 .forEach(line -> shards.members()
                         .filter(member -> member.clusterId().equals(line.group(1)))
                         .forEach(member -> idByClusterPort.put(line.group(2) + ":" + line.group(3), member.id())));
-        InfoFields fields = InfoFields.parse(Replies.bytes(voters));
+        InfoFields fields = InfoFields.parse(ReplyFields.bytes(voters));
         List<String> unresponsive = List.of(fields.text("unresponsive").split(" "));
         return new ClusterVoters(
                 Stream.of(fields.text("voters").split(" "))
@@ -111,6 +112,6 @@ final class ClusterReplies {
     }
 
     private static long copied(Map<String, String> fields, String name) {
-        return "EXPORT".equals(fields.get("operation")) ? Replies.number(fields.get(name)) : -1;
+        return "EXPORT".equals(fields.get("operation")) ? ReplyFields.number(fields.get(name)) : -1;
     }
 }

@@ -3,8 +3,8 @@ package dev.vedette.console.probe;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -48,11 +48,11 @@ public final class PauseProbe {
     }
 
     private final Nodes nodes;
-    private final ClusterState state;
+    private final DeploymentState state;
     private final LongSupplier clock;
     private final Map<String, Target> targets = new HashMap<>();
 
-    public PauseProbe(Nodes nodes, ClusterState state, LongSupplier clock) {
+    public PauseProbe(Nodes nodes, DeploymentState state, LongSupplier clock) {
         this.nodes = nodes;
         this.state = state;
         this.clock = clock;

@@ -1,10 +1,10 @@
 package dev.vedette.console.probe;
 
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
-import dev.vedette.console.observe.ClusterState;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.ClusterVoters;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
@@ -25,14 +25,14 @@ public final class StateProbe {
 
     private final NodeCalls calls;
     private final Nodes nodes;
-    private final ClusterState state;
+    private final DeploymentState state;
     private final boolean tls;
     private final Set<String> busy = new HashSet<>();
     private final Set<String> busyWithVoters = new HashSet<>();
     private final Map<String, ClusterVoters> voters = new HashMap<>();
 
     /** {@code tls} specifies whether the console connects to the TLS ports of the nodes that it discovers. */
-    public StateProbe(NodeCalls calls, Nodes nodes, ClusterState state, boolean tls) {
+    public StateProbe(NodeCalls calls, Nodes nodes, DeploymentState state, boolean tls) {
         this.calls = calls;
         this.nodes = nodes;
         this.state = state;
@@ -101,10 +101,10 @@ public final class StateProbe {
         Future<Reply> shards = query(wantsShards, node, "CLUSTER", "SHARDS");
         return Future.all(minimum, stops, save, clusterInfo, migrations, shards).map(all -> {
             Map<String, String> settings = new HashMap<>();
-            List.of(minimum, stops, save).forEach(setting -> settings.putAll(Replies.pairs(setting.result())));
+            List.of(minimum, stops, save).forEach(setting -> settings.putAll(ReplyFields.pairs(setting.result())));
             return new Probed(
                     Map.copyOf(settings),
-                    InfoFields.parse(Replies.bytes(clusterInfo.result())).text("cluster_state"),
+                    InfoFields.parse(ReplyFields.bytes(clusterInfo.result())).text("cluster_state"),
                     ClusterReplies.shards(shards.result(), Addresses.hostOf(node.id()), tls),
                     ClusterReplies.migrations(migrations.result()),
                     voters.getOrDefault(node.id(), ClusterVoters.UNKNOWN));

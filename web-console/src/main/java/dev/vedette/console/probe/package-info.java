@@ -1,6 +1,6 @@
 /**
  * Queries for the state that INFO does not show: settings that block writes, write pauses, and cluster mode's shards. In: a view of all nodes
- * every second. Out: updates to the {@link dev.vedette.console.observe.ClusterState}. No query changes a node.
+ * every second. Out: updates to the {@link dev.vedette.console.observe.DeploymentState}. No query changes a node.
  *
  * <p>Thread: the console's event loop.
  */

@@ -1,7 +1,7 @@
 package dev.vedette.console.shell;
 
 import dev.vedette.console.client.Escapes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -19,14 +19,17 @@ final class CommandHelp {
     static List<JsonObject> of(Reply docs) {
         List<JsonObject> commands = new ArrayList<>();
         for (int i = 0; i + 1 < docs.elements().size(); i += 2) {
-            Reply doc = Replies.at(docs, i + 1);
-            Reply arguments = Replies.field(doc, "arguments");
+            Reply doc = ReplyFields.at(docs, i + 1);
+            Reply arguments = ReplyFields.field(doc, "arguments");
             commands.add(JsonObject.of(
-                    "name", Replies.bytes(Replies.at(docs, i)).replace('|', ' ').toUpperCase(Locale.ROOT),
+                    "name",
+                            ReplyFields.bytes(ReplyFields.at(docs, i))
+                                    .replace('|', ' ')
+                                    .toUpperCase(Locale.ROOT),
                     "syntax", syntax(arguments, " "),
                     "summary", Escapes.line(text(doc, "summary")),
                     "tokens", tokens(arguments).distinct().toList()));
-            commands.addAll(of(Replies.field(doc, "subcommands")));
+            commands.addAll(of(ReplyFields.field(doc, "subcommands")));
         }
         commands.sort(Comparator.comparing(command -> command.getString("name")));
         return commands;
@@ -37,14 +40,14 @@ final class CommandHelp {
     }
 
     private static String argument(Reply argument) {
-        List<String> flags = Replies.strings(Replies.field(argument, "flags"));
+        List<String> flags = ReplyFields.strings(ReplyFields.field(argument, "flags"));
         boolean optional = flags.contains("optional");
         String token = text(argument, "token");
         String type = text(argument, "type");
         String value = switch (type) {
             case "pure-token" -> "";
-            case "block" -> syntax(Replies.field(argument, "arguments"), " ");
-            case "oneof" -> syntax(Replies.field(argument, "arguments"), " | ");
+            case "block" -> syntax(ReplyFields.field(argument, "arguments"), " ");
+            case "oneof" -> syntax(ReplyFields.field(argument, "arguments"), " | ");
             default ->
                 text(argument, "display_text").isEmpty() ? text(argument, "name") : text(argument, "display_text");
         };
@@ -60,12 +63,12 @@ final class CommandHelp {
 
     private static Stream<String> tokens(Reply arguments) {
         return arguments.elements().stream()
-                .flatMap(argument ->
-                        Stream.concat(Stream.of(text(argument, "token")), tokens(Replies.field(argument, "arguments"))))
+                .flatMap(argument -> Stream.concat(
+                        Stream.of(text(argument, "token")), tokens(ReplyFields.field(argument, "arguments"))))
                 .filter(token -> !token.isEmpty());
     }
 
     private static String text(Reply map, String name) {
-        return Replies.bytes(Replies.field(map, name));
+        return ReplyFields.bytes(ReplyFields.field(map, name));
     }
 }

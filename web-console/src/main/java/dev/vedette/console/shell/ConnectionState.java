@@ -1,6 +1,6 @@
 package dev.vedette.console.shell;
 
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class ConnectionState {
     /** Returns the argument of a SELECT, or -1 for any other command. */
     private static long selected(List<String> command) {
         return command.size() == 2 && command.getFirst().equalsIgnoreCase("SELECT")
-                ? Replies.number(command.get(1))
+                ? ReplyFields.number(command.get(1))
                 : -1;
     }
 

@@ -7,7 +7,7 @@ import dev.vedette.console.api.Role;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.NodeCalls;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.settings.NodeLogin;
@@ -138,7 +138,7 @@ public final class Shell {
         }
         request.require(needed);
         ShellSessions.Session session = request.text("session").isEmpty() ? null : session(request);
-        if (session == null ? ConnectionCommands.isStateful(command) : ConnectionCommands.isStreaming(command)) {
+        if (session == null ? ConnectionEffects.isStateful(command) : ConnectionEffects.isStreaming(command)) {
             throw new Refusal(
                     409,
                     Message.of(
@@ -218,7 +218,7 @@ public final class Shell {
         return Future.all(DangerousCommands.changedSettings(command).stream()
                         .limit(SETTINGS_LOOKED_UP_MAX)
                         .map(name -> calls.run(node, List.of("CONFIG", "GET", name), typedLogin(request))
-                                .onSuccess(reply -> settings.putAll(Replies.pairs(reply)))
+                                .onSuccess(reply -> settings.putAll(ReplyFields.pairs(reply)))
                                 .otherwiseEmpty())
                         .toList())
                 .map(settings);

@@ -1,15 +1,15 @@
 package dev.vedette.console.show;
 
-import dev.vedette.console.access.Access;
+import dev.vedette.console.access.AccessSetup;
 import dev.vedette.console.api.Api;
 import dev.vedette.console.api.Caller;
 import dev.vedette.console.api.Role;
 import dev.vedette.console.metrics.ConsoleMonitoring;
-import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.settings.Addresses;
 import dev.vedette.console.settings.ConsoleCertificates;
-import dev.vedette.console.settings.Settings;
+import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.text.Message;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The console's HTTP server. {@link ConsoleMonitoring} and {@link Access} add further routes.
+ * The console's HTTP server. {@link ConsoleMonitoring} and {@link AccessSetup} add further routes.
  *
  * <pre>
  *   GET  /              the page
@@ -39,14 +39,14 @@ import java.util.stream.Stream;
 public final class ConsoleServer {
 
     private final HttpServer server;
-    private final ClusterState cluster;
+    private final DeploymentState cluster;
     private final StateJson state;
     private final Browsers browsers;
     private final LongSupplier clock;
     private final OriginCheck originCheck;
     private final System.Logger log;
     private final Vertx vertx;
-    private final Settings options;
+    private final ConsoleSettings options;
 
     private final ConsoleCertificates tls;
 
@@ -57,9 +57,9 @@ public final class ConsoleServer {
      */
     public ConsoleServer(
             Vertx vertx,
-            Settings options,
+            ConsoleSettings options,
             ConsoleCertificates tls,
-            ClusterState cluster,
+            DeploymentState cluster,
             LongSupplier clock,
             System.Logger log) {
         this.vertx = vertx;
@@ -89,7 +89,7 @@ public final class ConsoleServer {
         state.advance(cluster.view(clock.getAsLong()));
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
-        return new Access(vertx, options, clock, log).mount(router).compose(api -> {
+        return new AccessSetup(vertx, options, clock, log).mount(router).compose(api -> {
             mountState(router, api);
             routes.accept(api);
             mountPage(router);
@@ -187,7 +187,7 @@ public final class ConsoleServer {
      * public /metrics.
      */
     private void summaryForOwnHost(RoutingContext context) {
-        boolean ownHost = Access.address(context).equals(options.host()) && !Addresses.isLoopback(options.host());
+        boolean ownHost = AccessSetup.address(context).equals(options.host()) && !Addresses.isLoopback(options.host());
         boolean proxied = Stream.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")
                 .anyMatch(context.request().headers()::contains);
         if (Caller.of(context) == null && ownHost && !proxied) {
@@ -198,7 +198,7 @@ public final class ConsoleServer {
     }
 
     private void events(RoutingContext context) {
-        if (!browsers.add(context.response(), () -> Access.isStillAdmitted(context), clock.getAsLong())) {
+        if (!browsers.add(context.response(), () -> AccessSetup.isStillAdmitted(context), clock.getAsLong())) {
             Api.refuse(context, 503, Message.of("request.too-many-browsers"));
         }
     }

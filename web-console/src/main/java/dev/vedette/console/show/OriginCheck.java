@@ -1,7 +1,7 @@
 package dev.vedette.console.show;
 
 import dev.vedette.console.access.PublicAddress;
-import dev.vedette.console.settings.Settings;
+import dev.vedette.console.settings.ConsoleSettings;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -26,9 +26,9 @@ final class OriginCheck {
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
                     + "font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private final Settings options;
+    private final ConsoleSettings options;
 
-    OriginCheck(Settings options) {
+    OriginCheck(ConsoleSettings options) {
         this.options = options;
     }
 

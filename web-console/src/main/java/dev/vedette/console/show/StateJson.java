@@ -4,11 +4,11 @@ import dev.vedette.console.condition.Condition;
 import dev.vedette.console.condition.ConditionJson;
 import dev.vedette.console.condition.Conditions;
 import dev.vedette.console.condition.Headline;
-import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
-import dev.vedette.console.observe.Failover;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.FailoverJson;
-import dev.vedette.console.observe.History;
+import dev.vedette.console.observe.FailoverRecord;
+import dev.vedette.console.observe.MetricSamples;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SeenEvent;
 import dev.vedette.info.InfoFields;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateJson {
 
-    private final ClusterState state;
+    private final DeploymentState state;
     private final boolean readOnly;
     private long version;
     private @Nullable ClusterView view;
@@ -41,13 +41,13 @@ final class StateJson {
     private Map<String, JsonObject> nodes = new LinkedHashMap<>();
     private Map<String, InfoFields> infos = new HashMap<>();
     private final Map<String, Long> samplesSent = new HashMap<>();
-    private Map<Long, Failover> failovers = new HashMap<>();
+    private Map<Long, FailoverRecord> failovers = new HashMap<>();
     private JsonArray families = new JsonArray();
     private JsonArray clusters = new JsonArray();
     private JsonArray shownConditions = new JsonArray();
     private long nextEvent;
 
-    StateJson(ClusterState state, boolean readOnly) {
+    StateJson(DeploymentState state, boolean readOnly) {
         this.state = state;
         this.readOnly = readOnly;
     }
@@ -108,9 +108,9 @@ final class StateJson {
         nodes.keySet().stream().filter(id -> !nextNodes.containsKey(id)).forEach(gone::add);
         gone.forEach(id -> samplesSent.remove(String.valueOf(id)));
 
-        Map<Long, Failover> nextFailovers = new HashMap<>();
+        Map<Long, FailoverRecord> nextFailovers = new HashMap<>();
         JsonArray changedFailovers = new JsonArray();
-        for (Failover failover : next.failovers()) {
+        for (FailoverRecord failover : next.failovers()) {
             nextFailovers.put(failover.number(), failover);
             if (!failover.equals(failovers.get(failover.number()))) {
                 changedFailovers.add(FailoverJson.of(failover));
@@ -192,7 +192,7 @@ final class StateJson {
     }
 
     private JsonArray newSamples(String id) {
-        History history = state.history(id);
+        MetricSamples history = state.history(id);
         if (history == null) {
             return new JsonArray();
         }
@@ -203,10 +203,10 @@ final class StateJson {
 
     private JsonArray samples(String id, long from, long to) {
         JsonArray out = new JsonArray();
-        History history = state.history(id);
+        MetricSamples history = state.history(id);
         if (history != null) {
             for (long i = Math.max(from, history.first()); i < to; i++) {
-                History.Sample sample = history.get(i);
+                MetricSamples.Sample sample = history.get(i);
                 out.add(new JsonArray()
                         .add(sample.atMillis())
                         .add(sample.opsPerSecond())

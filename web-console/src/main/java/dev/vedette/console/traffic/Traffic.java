@@ -7,7 +7,7 @@ import dev.vedette.console.client.CommandText;
 import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
-import dev.vedette.console.client.Replies;
+import dev.vedette.console.client.ReplyFields;
 import dev.vedette.console.observe.NodeLink;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
@@ -51,7 +51,7 @@ public final class Traffic {
         return stream(
                 request,
                 List.of("MONITOR"),
-                reply -> MonitorLine.parse(Replies.bytes(reply))
+                reply -> MonitorLine.parse(ReplyFields.bytes(reply))
                         .filter(line ->
                                 withHeartbeats(request) || !isHeartbeat(line.command()) && !isProbe.test(line.client()))
                         .map(line -> JsonObject.of(
@@ -77,10 +77,12 @@ public final class Traffic {
                                 .put("at", System.currentTimeMillis())
                                 .put(
                                         "source",
-                                        Escapes.abbreviated(Replies.bytes(Replies.at(message, 2)), MESSAGE_BYTES_MAX))
+                                        Escapes.abbreviated(
+                                                ReplyFields.bytes(ReplyFields.at(message, 2)), MESSAGE_BYTES_MAX))
                                 .put(
                                         "text",
-                                        Escapes.abbreviated(Replies.bytes(Replies.at(message, 3)), MESSAGE_BYTES_MAX)))
+                                        Escapes.abbreviated(
+                                                ReplyFields.bytes(ReplyFields.at(message, 3)), MESSAGE_BYTES_MAX)))
                         .filter(line -> withHeartbeats(request)
                                 || !line.getString("source").equals(HELLO_CHANNEL)));
     }
@@ -92,7 +94,7 @@ public final class Traffic {
         }
         List<String> command = List.of("PUBLISH", channel, Escapes.bytes(request.text("message")));
         return nodes.with(request, node -> node.audited(request, command))
-                .map(reply -> JsonObject.of("sent", CommandText.of(command), "receivers", Replies.number(reply)));
+                .map(reply -> JsonObject.of("sent", CommandText.of(command), "receivers", ReplyFields.number(reply)));
     }
 
     /**
@@ -105,11 +107,12 @@ public final class Traffic {
                 node -> node.requireMaster()
                         .compose(master -> node.ask("COMMAND"))
                         .compose(table -> {
-                            HotKeys hot =
-                                    new HotKeys(table, Nodes.database(request), Escapes.bytes(request.text("prefix")));
+                            KeyAccessCounts hot = new KeyAccessCounts(
+                                    table, Nodes.database(request), Escapes.bytes(request.text("prefix")));
                             long startNanos = System.nanoTime();
                             return listen(request, node, List.of("MONITOR"), () -> {}, reply -> {
-                                        MonitorLine.parse(Replies.bytes(reply)).ifPresent(hot::count);
+                                        MonitorLine.parse(ReplyFields.bytes(reply))
+                                                .ifPresent(hot::count);
                                         return !hot.isFull();
                                     })
                                     .map(end -> hot.toJson()
@@ -133,7 +136,7 @@ public final class Traffic {
 
     private Future<JsonObject> stream(
             ApiRequest request, List<String> command, Function<Reply, Optional<JsonObject>> toLine) {
-        JsonLines lines = new JsonLines(request.context().response());
+        JsonLineResponse lines = new JsonLineResponse(request.context().response());
         return nodes.with(
                         request,
                         node -> listen(request, node, command, lines::begin, reply -> {

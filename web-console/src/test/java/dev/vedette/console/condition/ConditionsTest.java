@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.condition.Condition.Severity;
-import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterVoters;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.Probed;
 import dev.vedette.console.observe.SentinelPoller;
@@ -29,7 +29,7 @@ class ConditionsTest {
     private static final String SENTINEL = "127.0.0.1:26379";
 
     private long nowMillis = 1_000_000;
-    private final ClusterState state = new ClusterState(3500, 0, host -> true);
+    private final DeploymentState state = new DeploymentState(3500, 0, host -> true);
 
     private void report(String node, String kind, String info) {
         state.reported(new NodeStatus(node, kind, 0, info.replace("|", "\r\n") + "\r\n"), NodeView.Via.BUS, nowMillis);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.ConsoleOptions;
 import dev.vedette.console.RecordingLog;
-import dev.vedette.console.observe.ClusterState;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SeenEvent;
 import dev.vedette.testkit.Certificates;
@@ -45,7 +45,7 @@ class RecorderIT {
 
     private final Vertx vertx = Vertx.vertx();
     private final Context loop = vertx.getOrCreateContext();
-    private ClusterState state = new ClusterState(3500, 0, host -> true);
+    private DeploymentState state = new DeploymentState(3500, 0, host -> true);
     private long nowMillis = Duration.ofDays(100).toMillis();
 
     @AfterEach
@@ -134,7 +134,7 @@ class RecorderIT {
     @Test
     void eventsSurviveTwoRestartsWithoutDuplicates() {
         for (int run = 1; run <= 3; run++) {
-            state = new ClusterState(3500, nowMillis, host -> true);
+            state = new DeploymentState(3500, nowMillis, host -> true);
             Recorder recorder = start();
             state.recordEvent(new SentinelEvent("s:1", "a", 0, "#", "+new-epoch", "" + run), nowMillis);
             pass(recorder, 2, "");

@@ -2,9 +2,9 @@ package dev.vedette.console.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.vedette.console.observe.ClusterState;
 import dev.vedette.console.observe.ClusterView;
-import dev.vedette.console.observe.Failover;
+import dev.vedette.console.observe.DeploymentState;
+import dev.vedette.console.observe.FailoverRecord;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.text.Message;
 import dev.vedette.testkit.PrometheusText;
@@ -19,7 +19,7 @@ class FamilyMetricsTest {
     private static final int FAILOVERS = 30;
 
     private long nowMillis = 1_000_000;
-    private final ClusterState cluster = new ClusterState(3500, nowMillis, host -> true);
+    private final DeploymentState cluster = new DeploymentState(3500, nowMillis, host -> true);
     private final FailoverCounts failovers = new FailoverCounts(nowMillis);
 
     private void reports(String node, String info) {
@@ -77,8 +77,20 @@ class FamilyMetricsTest {
     /** The console remembers them, but a counter that begins with them would look as if they had just happened. */
     @Test
     void doesNotCountFailoversOfAnEarlierRun() {
-        cluster.restore(List.of(new Failover(
-                7, "m", "a:1", "b:1", "", Failover.Phase.DONE, Map.of(), 1000, 2000, Message.NONE, -1, 0, List.of())));
+        cluster.restore(List.of(new FailoverRecord(
+                7,
+                "m",
+                "a:1",
+                "b:1",
+                "",
+                FailoverRecord.Phase.DONE,
+                Map.of(),
+                1000,
+                2000,
+                Message.NONE,
+                -1,
+                0,
+                List.of())));
 
         assertEquals(0, scrape().value("vedette_failovers_total", "master_name", "m", "outcome", "done"));
     }

@@ -30,7 +30,7 @@ class CutOffTest {
     private static final String OWN = "10.0.0.3:6379";
 
     private long nowMillis = 1_000_000;
-    private final ClusterState state = new ClusterState(3500, nowMillis, host -> host.equals("10.0.0.3"));
+    private final DeploymentState state = new DeploymentState(3500, nowMillis, host -> host.equals("10.0.0.3"));
     private final Map<String, Long> asking = new HashMap<>();
     private final Map<String, String> masterOf = new HashMap<>(Map.of(MASTER, "", REPLICA, MASTER, OWN, MASTER));
     private final Map<String, String> believes = new HashMap<>();

@@ -22,7 +22,7 @@ class FailoverLogTest {
         log.recordSentinelEvent(new SeenEvent(seq++, atMillis, atMillis, source, "#", type, text, Message.NONE));
     }
 
-    private Failover latest() {
+    private FailoverRecord latest() {
         return log.failovers().get(0);
     }
 
@@ -42,26 +42,26 @@ class FailoverLogTest {
     @Test
     void followsAFailoverFromSuspicionToAnnouncement() {
         say(1000, "s1", "+sdown", MASTER);
-        assertEquals(Failover.Phase.SUSPECTED, latest().phase());
+        assertEquals(FailoverRecord.Phase.SUSPECTED, latest().phase());
         say(1500, "s1", "+odown", MASTER + " #quorum 2/2");
-        assertEquals(Failover.Phase.AGREED, latest().phase());
+        assertEquals(FailoverRecord.Phase.AGREED, latest().phase());
         say(1501, "s1", "+try-failover", MASTER);
-        assertEquals(Failover.Phase.ELECTING, latest().phase());
+        assertEquals(FailoverRecord.Phase.ELECTING, latest().phase());
         say(1600, "s1", "+elected-leader", MASTER);
-        assertEquals(Failover.Phase.PROMOTING, latest().phase());
+        assertEquals(FailoverRecord.Phase.PROMOTING, latest().phase());
         say(1700, "s1", "+selected-slave", CHOSEN);
         say(2300, "s1", "+promoted-slave", CHOSEN);
-        assertEquals(Failover.Phase.RECONFIGURING, latest().phase());
+        assertEquals(FailoverRecord.Phase.RECONFIGURING, latest().phase());
         say(2500, "s1", "+failover-end", MASTER);
         say(2501, "s1", "+switch-master", SWITCHED);
 
-        Failover done = latest();
-        assertEquals(Failover.Phase.DONE, done.phase());
+        FailoverRecord done = latest();
+        assertEquals(FailoverRecord.Phase.DONE, done.phase());
         assertEquals("127.0.0.1:6379", done.oldMaster());
         assertEquals("127.0.0.1:6380", done.newMaster());
         assertEquals("s1", done.leader());
         assertEquals(1501, done.durationMillis());
-        assertEquals(1600L, done.milestones().get(Failover.Step.ELECTED));
+        assertEquals(1600L, done.milestones().get(FailoverRecord.Step.ELECTED));
         assertEquals(1, log.failovers().size());
         assertEquals(8, done.events().size());
     }
@@ -70,9 +70,9 @@ class FailoverLogTest {
     void anotherSentinelsSwitchComesFirstAndDoesNotEndIt() {
         untilPromoted();
         say(2400, "s2", "+switch-master", SWITCHED);
-        assertEquals(Failover.Phase.RECONFIGURING, latest().phase());
+        assertEquals(FailoverRecord.Phase.RECONFIGURING, latest().phase());
         say(3000, "s1", "+failover-end", MASTER);
-        assertEquals(Failover.Phase.DONE, latest().phase());
+        assertEquals(FailoverRecord.Phase.DONE, latest().phase());
         say(3001, "s1", "+switch-master", SWITCHED);
 
         assertEquals(1, log.failovers().size());
@@ -86,7 +86,7 @@ class FailoverLogTest {
         say(2600, "s3", "+sdown", MASTER);
 
         assertEquals(1, log.failovers().size());
-        assertEquals(Failover.Phase.DONE, latest().phase());
+        assertEquals(FailoverRecord.Phase.DONE, latest().phase());
     }
 
     @Test
@@ -97,7 +97,7 @@ class FailoverLogTest {
 
         assertEquals(2, log.failovers().size());
         assertEquals("127.0.0.1:6380", latest().oldMaster());
-        assertEquals(Failover.Phase.SUSPECTED, latest().phase());
+        assertEquals(FailoverRecord.Phase.SUSPECTED, latest().phase());
     }
 
     @Test
@@ -105,9 +105,9 @@ class FailoverLogTest {
         say(1000, "s1", "+sdown", MASTER);
         say(1100, "s2", "+sdown", MASTER);
         say(1500, "s1", "-sdown", MASTER);
-        assertEquals(Failover.Phase.SUSPECTED, latest().phase());
+        assertEquals(FailoverRecord.Phase.SUSPECTED, latest().phase());
         say(1600, "s2", "-sdown", MASTER);
-        assertEquals(Failover.Phase.CLEARED, latest().phase());
+        assertEquals(FailoverRecord.Phase.CLEARED, latest().phase());
         say(9000, "s1", "+sdown", MASTER);
         assertEquals(2, log.failovers().size());
     }
@@ -118,11 +118,11 @@ class FailoverLogTest {
         say(1500, "s1", "+odown", MASTER);
         say(1501, "s1", "+try-failover", MASTER);
         say(11_501, "s1", "-failover-abort-not-elected", MASTER);
-        assertEquals(Failover.Phase.ABORTED, latest().phase());
+        assertEquals(FailoverRecord.Phase.ABORTED, latest().phase());
         say(360_000, "s2", "+try-failover", MASTER);
 
         assertEquals(1, log.failovers().size());
-        assertEquals(Failover.Phase.ELECTING, latest().phase());
+        assertEquals(FailoverRecord.Phase.ELECTING, latest().phase());
         assertEquals(1000, latest().startedMillis(), "the outage began with the first suspicion");
     }
 
@@ -186,7 +186,7 @@ class FailoverLogTest {
         untilPromoted();
         say(2400, "s1", "+switch-master", SWITCHED);
         say(5000, "s1", "+sdown", "master mymaster 127.0.0.1 6380");
-        List<Failover> kept = log.failovers().stream()
+        List<FailoverRecord> kept = log.failovers().stream()
                 .map(failover -> FailoverJson.read(
                         new JsonObject(FailoverJson.of(failover).encode())))
                 .toList();
@@ -208,14 +208,14 @@ class FailoverLogTest {
         untilPromoted();
         say(2350, "s2", "-failover-abort-not-elected", MASTER);
 
-        assertEquals(Failover.Phase.RECONFIGURING, latest().phase());
+        assertEquals(FailoverRecord.Phase.RECONFIGURING, latest().phase());
     }
 
     @Test
     void aFailoverOnCommandBeginsWithTheAttempt() {
         say(1000, "s1", "+try-failover", MASTER);
 
-        assertEquals(Failover.Phase.ELECTING, latest().phase());
+        assertEquals(FailoverRecord.Phase.ELECTING, latest().phase());
     }
 
     @Test
@@ -223,9 +223,9 @@ class FailoverLogTest {
         untilPromoted();
         say(2400, "s2", "+switch-master", SWITCHED);
         log.tick(2400 + FailoverLog.QUIET_MILLIS);
-        assertEquals(Failover.Phase.RECONFIGURING, latest().phase());
+        assertEquals(FailoverRecord.Phase.RECONFIGURING, latest().phase());
         log.tick(2401 + FailoverLog.QUIET_MILLIS);
-        assertEquals(Failover.Phase.DONE, latest().phase());
+        assertEquals(FailoverRecord.Phase.DONE, latest().phase());
     }
 
     @Test
@@ -235,7 +235,7 @@ class FailoverLogTest {
 
         assertEquals(
                 List.of("other", "mymaster"),
-                log.failovers().stream().map(Failover::master).toList());
+                log.failovers().stream().map(FailoverRecord::master).toList());
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class FamilyGroupTest {
 
-    private final ClusterState state = new ClusterState(3500, 0, host -> true);
+    private final DeploymentState state = new DeploymentState(3500, 0, host -> true);
 
     private void server(int port, int master) {
         String info = master == 0 ? "role:master" : "role:slave\r\nmaster_host:h\r\nmaster_port:" + master;

@@ -11,7 +11,7 @@ class SentinelPollerTest {
     /** Who is on no roll is no longer asked, and would soon count as silent. */
     @Test
     void theSentinelThatIsAskedIsOnItsRoll() {
-        ClusterState state = new ClusterState(3500, 0, host -> true);
+        DeploymentState state = new DeploymentState(3500, 0, host -> true);
         state.reported(new NodeStatus("127.0.0.1:26379", NodeStatus.SENTINEL, 0, ""), NodeView.Via.POLL, 1);
         NodeView asked = state.view(1).nodes().getFirst();
         List<SentinelPoller.Entry> memberList =

@@ -29,7 +29,8 @@ class FailoverPlanTest {
         return server(id, "role:slave master_link_status:up slave_priority:100 slave_repl_offset:5000000 " + fields);
     }
 
-    private static Plan plan(String targetFields, String siblingFields, String quorum, String sentinelsMaster) {
+    private static OperationPlan plan(
+            String targetFields, String siblingFields, String quorum, String sentinelsMaster) {
         Situation.Server target = replica("b:1", targetFields);
         Situation.Sentinel sentinel = new Situation.Sentinel(
                 "s:1",
@@ -58,12 +59,12 @@ class FailoverPlanTest {
         "'',                          OK,       c, STOP Master"
     })
     void eachFaultIsNamed(String targetFields, String quorum, String sentinelsMaster, String expected) {
-        Plan plan = plan(targetFields, "", quorum, sentinelsMaster);
+        OperationPlan plan = plan(targetFields, "", quorum, sentinelsMaster);
 
         assertEquals(
                 expected,
                 plan.checks().stream()
-                        .filter(check -> check.verdict() != Plan.Verdict.OK)
+                        .filter(check -> check.verdict() != OperationPlan.Verdict.OK)
                         .map(check -> check.verdict() + " " + check.topic())
                         .collect(Collectors.joining(", ")));
         assertEquals(expected.startsWith("STOP"), plan.steps().isEmpty());

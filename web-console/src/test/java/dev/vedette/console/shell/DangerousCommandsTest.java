@@ -3,7 +3,7 @@ package dev.vedette.console.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.vedette.console.observe.ClusterState;
+import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.wire.bus.NodeStatus;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DangerousCommandsTest {
 
     private static NodeView master(long keys) {
-        ClusterState state = new ClusterState(3500, 0, host -> true);
+        DeploymentState state = new DeploymentState(3500, 0, host -> true);
         state.reported(
                 new NodeStatus(
                         "10.0.0.1:6379",

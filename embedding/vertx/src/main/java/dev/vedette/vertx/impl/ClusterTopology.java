@@ -1,10 +1,10 @@
 package dev.vedette.vertx.impl;
 
-import static dev.vedette.vertx.impl.Topology.require;
+import static dev.vedette.vertx.impl.DeploymentRoles.require;
 
-import dev.vedette.store.keyspace.HashSlot;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
+import dev.vedette.wire.resp.HashSlot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
  * Forms a cluster and observes its shards. Every method queries the nodes. A check throws an IOException that names the
  * first unmet condition. Server {@code i} starts in shard {@code i % shards}, and the first servers are the masters.
  */
-record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
+record ClusterTopology(Plan plan, List<DeployedNode> servers, Partitions partitions) {
 
     private static final int SLOTS = HashSlot.COUNT;
     private static final int FIRST_SLOT_COLUMN = 8;
 
     /** A line of CLUSTER NODES. */
-    private record Member(Node server, String id, boolean failed, String masterId, List<SlotRange> slots) {
+    private record Member(DeployedNode server, String id, boolean failed, String masterId, List<SlotRange> slots) {
         int firstSlot() {
             return slots.stream().mapToInt(SlotRange::first).min().orElse(SLOTS);
         }
@@ -36,9 +36,9 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
 
     /** Assigns the slots, introduces all servers to the first, and assigns the replicas. Repeat it until it succeeds. */
     void form() throws IOException {
-        Node first = servers.getFirst();
+        DeployedNode first = servers.getFirst();
         for (int i = 0; i < servers.size(); i++) {
-            Node server = servers.get(i);
+            DeployedNode server = servers.get(i);
             Map<String, String> info = info(server);
             if (i < plan.shards() && "0".equals(info.get("cluster_my_slots"))) {
                 command(server, "ADDSLOTSRANGE", i * SLOTS / plan.shards(), (i + 1) * SLOTS / plan.shards() - 1);
@@ -48,7 +48,7 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
             }
         }
         for (int i = plan.shards(); i < servers.size(); i++) {
-            Node replica = servers.get(i);
+            DeployedNode replica = servers.get(i);
             if ("master".equals(Queries.replication(replica).get("role"))) {
                 require(members(replica).size() == servers.size(), replica, "does not know all servers");
                 command(replica, "REPLICATE", command(servers.get(i % plan.shards()), "MYID"));
@@ -57,16 +57,16 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
     }
 
     /** Returns the masters in the order of their slots, or {@code last} if no server replies. */
-    List<Node> masters(List<Node> last) {
+    List<DeployedNode> masters(List<DeployedNode> last) {
         try {
-            List<Node> masters = mastersIn(newestView());
+            List<DeployedNode> masters = mastersIn(newestView());
             return masters.isEmpty() ? last : masters;
         } catch (IOException unresponsive) {
             return last;
         }
     }
 
-    Node masterOf(int slot) throws IOException {
+    DeployedNode masterOf(int slot) throws IOException {
         return newestView().stream()
                 .filter(member -> member.slots.stream().anyMatch(range -> range.first <= slot && slot <= range.last))
                 .findFirst()
@@ -75,14 +75,14 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
     }
 
     /** Checks that the active servers that can reach a master agree on all masters, and that its replicas follow it. */
-    void check(List<Node> masters) throws IOException {
+    void check(List<DeployedNode> masters) throws IOException {
         List<Member> view = newestView();
         require(view.size() == servers.size(), masters.getFirst(), "does not know all servers");
-        for (Node master : masters) {
+        for (DeployedNode master : masters) {
             shardOf(master, view).checkReplication(master);
         }
         for (Member member : view) {
-            Node server = member.server;
+            DeployedNode server = member.server;
             if (server.isActive()
                     && masters.stream().noneMatch(master -> partitions.separates(master.port(), server.port()))) {
                 require(!member.failed, server, "is still marked as failed");
@@ -100,23 +100,23 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
     }
 
     /** Returns a master and its replicas. */
-    Topology shardOf(Node master) throws IOException {
+    DeploymentRoles shardOf(DeployedNode master) throws IOException {
         return shardOf(master, newestView());
     }
 
-    private Topology shardOf(Node master, List<Member> view) {
+    private DeploymentRoles shardOf(DeployedNode master, List<Member> view) {
         List<String> ids = view.stream()
                 .filter(member -> member.server.equals(master))
                 .map(Member::id)
                 .toList();
-        List<Node> shard = view.stream()
+        List<DeployedNode> shard = view.stream()
                 .filter(member -> ids.contains(member.id) || ids.contains(member.masterId))
                 .map(Member::server)
                 .toList();
-        return new Topology(plan, shard, List.of(), partitions);
+        return new DeploymentRoles(plan, shard, List.of(), partitions);
     }
 
-    private static List<Node> mastersIn(List<Member> view) {
+    private static List<DeployedNode> mastersIn(List<Member> view) {
         return view.stream()
                 .filter(member -> !member.slots.isEmpty())
                 .sorted((a, b) -> Integer.compare(a.firstSlot(), b.firstSlot()))
@@ -125,9 +125,10 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
     }
 
     private List<Member> newestView() throws IOException {
-        Node newest = null;
+        DeployedNode newest = null;
         long best = -1;
-        for (Node server : servers.stream().filter(Node::isActive).toList()) {
+        for (DeployedNode server :
+                servers.stream().filter(DeployedNode::isActive).toList()) {
             long version = Long.parseLong(info(server).getOrDefault("cluster_map_version", "0"));
             if (version > best) {
                 best = version;
@@ -140,7 +141,7 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
         return members(newest);
     }
 
-    private List<Member> members(Node observer) throws IOException {
+    private List<Member> members(DeployedNode observer) throws IOException {
         List<Member> members = new ArrayList<>();
         for (String line : command(observer, "NODES").lines().toList()) {
             String[] columns = line.split(" ", -1);
@@ -156,18 +157,18 @@ record ClusterTopology(Plan plan, List<Node> servers, Partitions partitions) {
         return members;
     }
 
-    private static ClusterMap map(Node server) throws IOException {
+    private static ClusterMap map(DeployedNode server) throws IOException {
         return MapJson.read(
                 String.valueOf(Queries.server(server, List.of(List.of("CONTROL", "MAP")))
                         .text()),
                 ClusterMap.class);
     }
 
-    private static Map<String, String> info(Node server) throws IOException {
+    private static Map<String, String> info(DeployedNode server) throws IOException {
         return Queries.info(server, "cluster");
     }
 
-    private static String command(Node server, Object... arguments) throws IOException {
+    private static String command(DeployedNode server, Object... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("CLUSTER"));
         for (Object argument : arguments) {
             command.add(argument.toString());

@@ -1,6 +1,6 @@
 package dev.vedette.vertx.impl;
 
-import dev.vedette.store.keyspace.HashSlot;
+import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -27,17 +27,17 @@ final class Deployment {
     private final Plan plan;
     private final Partitions partitions = new Partitions();
     private final AtomicLong clockOffsetMillis = new AtomicLong();
-    private final Node.Shared shared;
-    private final List<Node> servers = new ArrayList<>();
-    private final List<Node> sentinels = new ArrayList<>();
-    private final Topology topology;
+    private final DeployedNode.Shared shared;
+    private final List<DeployedNode> servers = new ArrayList<>();
+    private final List<DeployedNode> sentinels = new ArrayList<>();
+    private final DeploymentRoles topology;
     private final ClusterTopology cluster;
     private @Nullable Path temporaryDirectory;
     private boolean started;
     /** The master of each shard when the deployment was last found stable. */
-    private List<Node> stableMasters = List.of();
+    private List<DeployedNode> stableMasters = List.of();
 
-    private @Nullable Node promoted;
+    private @Nullable DeployedNode promoted;
 
     private interface Check {
         void run() throws IOException;
@@ -45,8 +45,8 @@ final class Deployment {
 
     Deployment(Plan plan, Function<String, System.Logger> loggers) {
         this.plan = plan;
-        this.shared = new Node.Shared(partitions, loggers, clockOffsetMillis::get);
-        this.topology = new Topology(plan, servers, sentinels, partitions);
+        this.shared = new DeployedNode.Shared(partitions, loggers, clockOffsetMillis::get);
+        this.topology = new DeploymentRoles(plan, servers, sentinels, partitions);
         this.cluster = new ClusterTopology(plan, servers, partitions);
     }
 
@@ -59,7 +59,7 @@ final class Deployment {
     }
 
     /** Returns the servers, then the sentinels. */
-    List<Node> nodes() {
+    List<DeployedNode> nodes() {
         return Stream.concat(servers.stream(), sentinels.stream()).toList();
     }
 
@@ -80,13 +80,13 @@ final class Deployment {
                         directory + " holds the files of an earlier deployment. Only a single"
                                 + " server can continue from its own files; delete them or choose another directory.");
             }
-            servers.add(new Node(false, new ReservedPort(i == 0 ? plan.port() : 0), own, shared));
+            servers.add(new DeployedNode(false, new ReservedPort(i == 0 ? plan.port() : 0), own, shared));
             if (plan.isCluster()) {
                 servers.getLast().reserveClusterPort();
             }
         }
         for (int i = 0; i < plan.sentinels(); i++) {
-            sentinels.add(new Node(true, new ReservedPort(0), directory.resolve("sentinel-" + i), shared));
+            sentinels.add(new DeployedNode(true, new ReservedPort(0), directory.resolve("sentinel-" + i), shared));
         }
         create();
         started = true;
@@ -95,12 +95,12 @@ final class Deployment {
     /** Sentinels start last, so that their first INFO shows working replicas and no node is marked as down. */
     private void create() throws IOException {
         Deadline deadline = plan.deadline();
-        Node master = servers.getFirst();
+        DeployedNode master = servers.getFirst();
         stableMasters = List.copyOf(servers.subList(0, Math.max(1, plan.shards())));
-        for (Node server : servers) {
+        for (DeployedNode server : servers) {
             server.writeConfig(plan.serverText(server, master));
         }
-        for (Node sentinel : sentinels) {
+        for (DeployedNode sentinel : sentinels) {
             sentinel.writeConfig(plan.sentinelText(sentinel, servers, sentinels));
         }
         master.start();
@@ -118,24 +118,24 @@ final class Deployment {
         }
     }
 
-    private static void start(List<Node> nodes, Deadline deadline) throws IOException {
-        for (Node node : nodes) {
+    private static void start(List<DeployedNode> nodes, Deadline deadline) throws IOException {
+        for (DeployedNode node : nodes) {
             node.start();
         }
-        for (Node node : nodes) {
+        for (DeployedNode node : nodes) {
             node.awaitStarted(deadline);
         }
     }
 
-    void kill(List<Node> nodes) throws IOException {
-        nodes.forEach(Node::kill);
+    void kill(List<DeployedNode> nodes) throws IOException {
+        nodes.forEach(DeployedNode::kill);
         Deadline deadline = plan.deadline();
-        for (Node node : nodes) {
+        for (DeployedNode node : nodes) {
             node.awaitEnded(deadline);
         }
     }
 
-    void restart(List<Node> nodes) throws IOException {
+    void restart(List<DeployedNode> nodes) throws IOException {
         kill(nodes);
         start(nodes, plan.deadline());
     }
@@ -155,19 +155,19 @@ final class Deployment {
     }
 
     /** Returns the master of the first shard that the last successful check found replaced, or else of the first shard. */
-    Node promoted() {
+    DeployedNode promoted() {
         return Objects.requireNonNullElse(promoted, stableMasters.getFirst());
     }
 
     /** Returns the current master of each shard. A replication group has one. */
-    List<Node> masters() {
+    List<DeployedNode> masters() {
         if (servers.size() == 1) {
             return stableMasters;
         }
         return plan.isCluster() ? cluster.masters(stableMasters) : List.of(topology.master(stableMasters.getFirst()));
     }
 
-    Node masterOf(String key) throws IOException {
+    DeployedNode masterOf(String key) throws IOException {
         return plan.isCluster()
                 ? cluster.masterOf(HashSlot.of(key.getBytes(StandardCharsets.UTF_8)))
                 : masters().getFirst();
@@ -178,7 +178,7 @@ final class Deployment {
         checkStable(masters());
     }
 
-    private void checkStable(List<Node> masters) throws IOException {
+    private void checkStable(List<DeployedNode> masters) throws IOException {
         if (plan.isCluster()) {
             cluster.check(masters);
         } else {
@@ -195,7 +195,7 @@ final class Deployment {
 
     /** Like {@link #checkStable()}, but also requires a new master. */
     void checkFailover() throws IOException {
-        List<Node> masters = masters();
+        List<DeployedNode> masters = masters();
         if (stableMasters.containsAll(masters)) {
             throw new IOException(
                     plan.isCluster()
@@ -213,7 +213,7 @@ final class Deployment {
 
     /** Checks that the reachable replicas have reached the current offsets of their masters. */
     void checkReplication() throws IOException {
-        for (Node master : masters()) {
+        for (DeployedNode master : masters()) {
             (plan.isCluster() ? cluster.shardOf(master) : topology).checkLinks(master);
         }
     }
@@ -229,7 +229,7 @@ final class Deployment {
     }
 
     private void endFaults() throws IOException {
-        for (Node node : nodes()) {
+        for (DeployedNode node : nodes()) {
             partitions.heal(node.port());
             node.resume();
         }
@@ -254,10 +254,10 @@ final class Deployment {
             if (nodes().size() > 1 || plan.isCluster()) {
                 awaitStable(new Deadline(Math.min(plan.timeoutMillis(), RECOVERY_MILLIS_MAX)));
             }
-            for (Node master : stableMasters) {
+            for (DeployedNode master : stableMasters) {
                 flush(master);
             }
-            for (Node server : servers) {
+            for (DeployedNode server : servers) {
                 server.deleteDumps();
             }
         } catch (IOException e) {
@@ -265,7 +265,7 @@ final class Deployment {
                     .apply("dev.vedette.embedded")
                     .log(Level.WARNING, "Recreating the deployment because it cannot be reset: " + e.getMessage());
             kill(nodes());
-            for (Node node : nodes()) {
+            for (DeployedNode node : nodes()) {
                 delete(node.directory());
             }
             create();
@@ -274,15 +274,15 @@ final class Deployment {
 
     /** Undoes any REPLICAOF or FAILOVER. The commands do nothing if the roles are unchanged. */
     private void restoreRoles() throws IOException {
-        Node master = servers.getFirst();
+        DeployedNode master = servers.getFirst();
         stableMasters = List.of(master);
         Queries.server(master, List.of(List.of("REPLICAOF", "NO", "ONE")));
-        for (Node replica : servers.subList(1, servers.size())) {
+        for (DeployedNode replica : servers.subList(1, servers.size())) {
             Queries.server(replica, List.of(List.of("REPLICAOF", Plan.HOST, Integer.toString(master.port()))));
         }
     }
 
-    private void flush(Node master) throws IOException {
+    private void flush(DeployedNode master) throws IOException {
         String timeout = Integer.toString(Queries.TIMEOUT_MILLIS);
         Reply acknowledged = Queries.server(
                 master,
@@ -300,7 +300,7 @@ final class Deployment {
         try {
             if (started && temporaryDirectory == null) {
                 kill(sentinels);
-                for (Node server : servers) {
+                for (DeployedNode server : servers) {
                     server.shutdown(plan.deadline());
                 }
             }
@@ -308,7 +308,7 @@ final class Deployment {
             try {
                 kill(nodes());
             } finally {
-                for (Node node : nodes()) {
+                for (DeployedNode node : nodes()) {
                     node.releasePort();
                 }
                 if (temporaryDirectory != null) {

@@ -3,8 +3,8 @@ package dev.vedette.vertx.impl;
 import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.sentinel.SentinelVerticle;
 import dev.vedette.sentinel.config.ConfigFile;
-import dev.vedette.sentinel.config.ConfigReader;
 import dev.vedette.sentinel.config.SentinelConfig;
+import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.syntax.ByteText;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -38,9 +38,9 @@ public final class EmbeddedSentinel extends EmbeddedNode {
     @Override
     Future<?> startNode() throws Exception {
         Path directory = Objects.requireNonNull(configFile.getParent());
-        SentinelConfig config = switch (ConfigReader.read(new ConfigFile(configFile).read(), "", directory)) {
-            case ConfigReader.Outcome.Read read -> read.config();
-            case ConfigReader.Outcome.Refused refused ->
+        SentinelConfig config = switch (SentinelConfigReader.read(new ConfigFile(configFile).read(), "", directory)) {
+            case SentinelConfigReader.Outcome.Read read -> read.config();
+            case SentinelConfigReader.Outcome.Refused refused ->
                 throw new IOException(ByteText.decode(refused.error().message()).strip());
         };
         claimPort(config.anyPort());

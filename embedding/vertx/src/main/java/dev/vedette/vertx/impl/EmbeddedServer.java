@@ -7,7 +7,7 @@ import dev.vedette.store.StoreVerticle;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.role.ReplicationSettings;
+import dev.vedette.store.replication.role.ReplicationSettings;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.bus.NodeAddresses;
 import io.vertx.core.Future;

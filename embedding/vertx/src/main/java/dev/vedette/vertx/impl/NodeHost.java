@@ -68,7 +68,7 @@ public final class NodeHost implements UnaryOperator<List<String>> {
         deployment = new Deployment(plan, loggers);
         deployment.open();
         List<String> reply = new ArrayList<>();
-        for (Node node : deployment().nodes()) {
+        for (DeployedNode node : deployment().nodes()) {
             reply.add(Integer.toString(node.port()));
             reply.add(node.directory().toString());
         }
@@ -130,7 +130,7 @@ public final class NodeHost implements UnaryOperator<List<String>> {
         return deployment;
     }
 
-    private Node node(String port) {
+    private DeployedNode node(String port) {
         return deployment().nodes().stream()
                 .filter(node -> node.port() == Integer.parseInt(port))
                 .findFirst()

@@ -98,7 +98,7 @@ record Plan(
     }
 
     /** Returns a server's redis.conf. Its directory is the base for relative paths. */
-    String serverText(Node server, Node master) {
+    String serverText(DeployedNode server, DeployedNode master) {
         StringBuilder text = new StringBuilder();
         line(text, "bind", HOST);
         line(text, "port", server.port());
@@ -124,7 +124,7 @@ record Plan(
     }
 
     /** Returns a sentinel's sentinel.conf. It lists all other nodes, which saves the seconds that discovery takes. */
-    String sentinelText(Node sentinel, List<Node> servers, List<Node> all) {
+    String sentinelText(DeployedNode sentinel, List<DeployedNode> servers, List<DeployedNode> all) {
         StringBuilder text = new StringBuilder();
         line(text, "bind", HOST);
         line(text, "port", sentinel.port());
@@ -136,10 +136,10 @@ record Plan(
         if (!password.isEmpty()) {
             line(text, "sentinel auth-pass", masterName, quoted(password));
         }
-        for (Node replica : servers.subList(1, servers.size())) {
+        for (DeployedNode replica : servers.subList(1, servers.size())) {
             line(text, "sentinel known-replica", masterName, HOST, replica.port());
         }
-        for (Node other : all) {
+        for (DeployedNode other : all) {
             if (!other.equals(sentinel)) {
                 line(text, "sentinel known-sentinel", masterName, HOST, other.port(), other.sentinelId());
             }

@@ -27,7 +27,7 @@ final class Queries {
     private Queries() {}
 
     /** Runs commands in one session of a server, whatever its passwords and ACL rules, and returns the last reply. */
-    static Reply server(Node server, List<List<String>> commands) throws IOException {
+    static Reply server(DeployedNode server, List<List<String>> commands) throws IOException {
         try {
             EmbeddedServer verticle = (EmbeddedServer) server.running().verticle();
             RespDecoder decoder = new RespDecoder();
@@ -39,11 +39,11 @@ final class Queries {
     }
 
     /** Returns the fields of a server's INFO replication. */
-    static Map<String, String> replication(Node server) throws IOException {
+    static Map<String, String> replication(DeployedNode server) throws IOException {
         return info(server, "replication");
     }
 
-    static Map<String, String> info(Node server, String section) throws IOException {
+    static Map<String, String> info(DeployedNode server, String section) throws IOException {
         String info = text(server(server, List.of(List.of("INFO", section))));
         Map<String, String> fields = new HashMap<>();
         InfoFields.parse(info).sections().values().forEach(fields::putAll);
@@ -51,7 +51,7 @@ final class Queries {
     }
 
     /** Returns a sentinel's replies to {@code SENTINEL <subcommand> <masterName>}. A subcommand may have two words. */
-    static List<Reply> sentinel(Node sentinel, String masterName, String... subcommands) throws IOException {
+    static List<Reply> sentinel(DeployedNode sentinel, String masterName, String... subcommands) throws IOException {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -98,7 +98,7 @@ final class Queries {
         return reply;
     }
 
-    private static IOException failed(Node node, Exception cause) {
+    private static IOException failed(DeployedNode node, Exception cause) {
         return new IOException("a query to the " + node + " failed: " + cause.getMessage(), cause);
     }
 }

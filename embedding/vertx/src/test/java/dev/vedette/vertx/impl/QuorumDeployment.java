@@ -31,24 +31,24 @@ final class QuorumDeployment implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     final Partitions partitions = new Partitions();
-    final List<Node> servers = new ArrayList<>();
-    final List<Node> sentinels = new ArrayList<>();
+    final List<DeployedNode> servers = new ArrayList<>();
+    final List<DeployedNode> sentinels = new ArrayList<>();
 
     private final Path directory;
     private final Queue<String> log = new ConcurrentLinkedQueue<>();
-    private final List<Node> all = new ArrayList<>();
-    private final Map<Node, String> configs = new HashMap<>();
+    private final List<DeployedNode> all = new ArrayList<>();
+    private final Map<DeployedNode, String> configs = new HashMap<>();
     private int confirmedWrites;
 
     /** Starts three servers and three sentinels, with these lines in their configuration. */
     QuorumDeployment(Path directory, String serverLine, String sentinelLines) throws IOException {
         this.directory = directory;
-        Node master = addServer(serverLine);
+        DeployedNode master = addServer(serverLine);
         for (int i = 0; i < 2; i++) {
             addServer(serverLine + "\nreplicaof 127.0.0.1 " + master.port());
         }
-        List<Node> first = List.of(create(true), create(true), create(true));
-        for (Node sentinel : first) {
+        List<DeployedNode> first = List.of(create(true), create(true), create(true));
+        for (DeployedNode sentinel : first) {
             // Listing the others saves the seconds that discovery takes.
             StringBuilder known = new StringBuilder();
             first.forEach(other -> known.append(
@@ -57,29 +57,29 @@ final class QuorumDeployment implements AutoCloseable {
         }
     }
 
-    private Node create(boolean sentinel) throws IOException {
-        Node node = new Node(
+    private DeployedNode create(boolean sentinel) throws IOException {
+        DeployedNode node = new DeployedNode(
                 sentinel,
                 new ReservedPort(0),
                 directory.resolve("node" + all.size()),
-                new Node.Shared(partitions, Log::new, () -> 0));
+                new DeployedNode.Shared(partitions, Log::new, () -> 0));
         all.add(node);
         return node;
     }
 
-    Node addServer(String lines) throws IOException {
-        Node server = create(false);
+    DeployedNode addServer(String lines) throws IOException {
+        DeployedNode server = create(false);
         servers.add(server);
         configs.put(server, "save \"\"\nio-threads 1\nrepl-diskless-sync-delay 0\n" + lines);
         startEmpty(server);
         return server;
     }
 
-    Node addSentinel(Node master) throws IOException {
+    DeployedNode addSentinel(DeployedNode master) throws IOException {
         return startSentinel(create(true), master, "");
     }
 
-    private Node startSentinel(Node sentinel, Node master, String lines) throws IOException {
+    private DeployedNode startSentinel(DeployedNode sentinel, DeployedNode master, String lines) throws IOException {
         sentinels.add(sentinel);
         configs.put(sentinel, "sentinel monitor %s 127.0.0.1 %d 2\n%s".formatted(NAME, master.port(), lines));
         startEmpty(sentinel);
@@ -87,7 +87,7 @@ final class QuorumDeployment implements AutoCloseable {
     }
 
     /** Starts a stopped node with an empty directory and its original configuration. */
-    void startEmpty(Node node) throws IOException {
+    void startEmpty(DeployedNode node) throws IOException {
         if (Files.exists(node.directory())) {
             for (Path file : files(node.directory()).reversed()) {
                 Files.delete(file);
@@ -103,18 +103,18 @@ final class QuorumDeployment implements AutoCloseable {
         }
     }
 
-    void start(Node node) throws IOException {
+    void start(DeployedNode node) throws IOException {
         log.add("=== start " + node + "\n");
         node.start();
         node.awaitStarted(deadline());
     }
 
-    void kill(Node... nodes) throws IOException {
-        for (Node node : nodes) {
+    void kill(DeployedNode... nodes) throws IOException {
+        for (DeployedNode node : nodes) {
             log.add("=== kill " + node + "\n");
             node.kill();
         }
-        for (Node node : nodes) {
+        for (DeployedNode node : nodes) {
             node.awaitEnded(deadline());
         }
     }
@@ -124,18 +124,18 @@ final class QuorumDeployment implements AutoCloseable {
     }
 
     /** Sends a command, and returns its reply or error as text. */
-    static String send(Node node, String command) throws IOException {
+    static String send(DeployedNode node, String command) throws IOException {
         try (TestClient client = new TestClient(node.port())) {
             return String.valueOf(client.call(command.split(" ", -1)).text());
         }
     }
 
-    static Map<String, String> status(Node sentinel) {
+    static Map<String, String> status(DeployedNode sentinel) {
         return TestClient.fields(sentinel.port(), "SENTINEL", "QUORUM", "STATUS", NAME);
     }
 
-    private static List<Node> running(List<Node> nodes) {
-        return nodes.stream().filter(Node::isActive).toList();
+    private static List<DeployedNode> running(List<DeployedNode> nodes) {
+        return nodes.stream().filter(DeployedNode::isActive).toList();
     }
 
     /** Waits for a claim. A failure shows the log. */
@@ -147,14 +147,14 @@ final class QuorumDeployment implements AutoCloseable {
         }
     }
 
-    void awaitStatus(Node sentinel, String field, String value) {
+    void awaitStatus(DeployedNode sentinel, String field, String value) {
         await(
                 field + " of " + sentinel,
                 () -> assertEquals(value, status(sentinel).get(field), "" + status(sentinel)));
     }
 
     /** Returns the master on which all running sentinels agree, or fails an assertion. */
-    Node master() {
+    DeployedNode master() {
         List<String> ports = running(sentinels).stream()
                 .map(sentinel -> TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", NAME)
                         .get("port"))
@@ -166,7 +166,7 @@ final class QuorumDeployment implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError("the sentinels name the masters " + ports));
     }
 
-    Node raftLeader() {
+    DeployedNode raftLeader() {
         return running(sentinels).stream()
                 .filter(sentinel -> "leader".equals(status(sentinel).get("role")))
                 .findAny()
@@ -174,10 +174,10 @@ final class QuorumDeployment implements AutoCloseable {
     }
 
     /** Waits until every running server is in sync, and every running sentinel is one of this many voters. */
-    Node awaitHealthy(int voters) {
+    DeployedNode awaitHealthy(int voters) {
         await("the group is healthy", () -> {
             String count = String.valueOf(running(sentinels).size());
-            for (Node sentinel : running(sentinels)) {
+            for (DeployedNode sentinel : running(sentinels)) {
                 Map<String, String> status = status(sentinel);
                 assertEquals(
                         "ok " + voters + " " + count,
@@ -189,7 +189,7 @@ final class QuorumDeployment implements AutoCloseable {
                     "ok " + running(servers).size(),
                     info.get("quorum_status") + " " + info.get("quorum_in_sync_count"),
                     info.toString());
-            for (Node server : running(servers)) {
+            for (DeployedNode server : running(servers)) {
                 assertEquals("1", TestClient.info(server.port(), "replication").get("quorum_in_sync_self"));
             }
         });
@@ -197,7 +197,7 @@ final class QuorumDeployment implements AutoCloseable {
     }
 
     /** Waits until the master confirms a write, and checks that it has all earlier ones. Returns that master. */
-    Node write() throws IOException {
+    DeployedNode write() throws IOException {
         String key = "key" + confirmedWrites;
         await("the master confirms a write", () -> assertEquals("OK", send(master(), "SET " + key + " value")));
         confirmedWrites++;
@@ -211,8 +211,8 @@ final class QuorumDeployment implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        kill(all.toArray(Node[]::new));
-        for (Node node : all) {
+        kill(all.toArray(DeployedNode[]::new));
+        for (DeployedNode node : all) {
             node.releasePort();
         }
     }
@@ -253,8 +253,8 @@ final class QuorumDeployment implements AutoCloseable {
     }
 
     /** Shuts nodes down as on SIGTERM. */
-    void stop(Node... nodes) throws IOException {
-        for (Node node : nodes) {
+    void stop(DeployedNode... nodes) throws IOException {
+        for (DeployedNode node : nodes) {
             log.add("=== stop " + node + "\n");
             node.shutdown(deadline());
             node.awaitEnded(deadline());

@@ -25,7 +25,7 @@ class QuorumDisksIT {
 
     private int copies;
 
-    private Path backUp(QuorumDeployment group, Node node) {
+    private Path backUp(QuorumDeployment group, DeployedNode node) {
         group.await("the directory is copied while no file is being replaced", () -> {
             Path copy = directory.resolve("copy" + ++copies);
             for (Path file : QuorumDeployment.files(node.directory())) {
@@ -35,20 +35,20 @@ class QuorumDisksIT {
         return directory.resolve("copy" + copies);
     }
 
-    private void putInPlace(Path backup, Node node) throws IOException {
+    private void putInPlace(Path backup, DeployedNode node) throws IOException {
         Files.move(node.directory(), directory.resolve("old" + ++copies));
         Files.move(backup, node.directory());
     }
 
     private static void crashAll(QuorumDeployment group) throws IOException {
-        group.kill(group.servers.toArray(Node[]::new));
-        for (Node server : group.servers) {
+        group.kill(group.servers.toArray(DeployedNode[]::new));
+        for (DeployedNode server : group.servers) {
             group.start(server);
         }
     }
 
     private static void awaitBlocked(QuorumDeployment group, String advice) {
-        for (Node sentinel : group.sentinels) {
+        for (DeployedNode sentinel : group.sentinels) {
             group.await("the status is blocked", () -> {
                 Map<String, String> status = status(sentinel);
                 assertEquals("blocked", status.get("state"));
@@ -57,14 +57,14 @@ class QuorumDisksIT {
         }
     }
 
-    private static List<Node> replicas(QuorumDeployment group) {
-        Node master = group.awaitHealthy(3);
+    private static List<DeployedNode> replicas(QuorumDeployment group) {
+        DeployedNode master = group.awaitHealthy(3);
         return group.servers.stream().filter(server -> !server.equals(master)).toList();
     }
 
     private static void awaitClaims(QuorumDeployment group) {
         group.awaitHealthy(3);
-        for (Node server : group.servers) {
+        for (DeployedNode server : group.servers) {
             group.await(
                     "the claim",
                     () -> assertTrue(
@@ -77,10 +77,10 @@ class QuorumDisksIT {
         try (QuorumDeployment group = new QuorumDeployment(directory, AOF, "voter-election-timeout 600")) {
             group.awaitHealthy(3);
             group.write();
-            List<Node> all = Stream.concat(group.sentinels.stream(), group.servers.stream())
+            List<DeployedNode> all = Stream.concat(group.sentinels.stream(), group.servers.stream())
                     .toList();
-            group.stop(all.toArray(Node[]::new));
-            for (Node node : all) {
+            group.stop(all.toArray(DeployedNode[]::new));
+            for (DeployedNode node : all) {
                 putInPlace(backUp(group, node), node);
                 group.start(node);
             }
@@ -90,7 +90,7 @@ class QuorumDisksIT {
 
             crashAll(group);
             awaitBlocked(group, "RECOVER-SHARD");
-            for (Node server : group.servers) {
+            for (DeployedNode server : group.servers) {
                 assertEquals("OK", send(server, "CONFIG SET write-quorum-auto-recover yes"));
             }
             group.write();
@@ -107,10 +107,10 @@ class QuorumDisksIT {
             group.write();
 
             awaitClaims(group);
-            Node rolledBack = replicas(group).getFirst();
-            Node intact = replicas(group).getLast();
+            DeployedNode rolledBack = replicas(group).getFirst();
+            DeployedNode intact = replicas(group).getLast();
             Path snapshot = backUp(group, rolledBack);
-            Node master = group.write();
+            DeployedNode master = group.write();
             group.kill(master);
             group.kill(rolledBack, intact);
             putInPlace(snapshot, rolledBack);
@@ -125,18 +125,18 @@ class QuorumDisksIT {
     @Test
     void aCompleteSnapshotOutlivesItsMaster() throws IOException {
         try (QuorumDeployment group = new QuorumDeployment(directory, "write-quorum majority", "")) {
-            List<Node> replicas = replicas(group);
-            Node master = group.write();
-            for (Node replica : replicas) {
+            List<DeployedNode> replicas = replicas(group);
+            DeployedNode master = group.write();
+            for (DeployedNode replica : replicas) {
                 assertEquals("OK", send(replica, "CONFIG SET key-load-delay 4000000"));
                 assertEquals("OK", send(replica, "CONFIG REWRITE"));
             }
-            group.kill(replicas.toArray(Node[]::new));
-            for (Node replica : replicas) {
+            group.kill(replicas.toArray(DeployedNode[]::new));
+            for (DeployedNode replica : replicas) {
                 Files.deleteIfExists(replica.directory().resolve("dump.rdb"));
                 group.start(replica);
             }
-            for (Node replica : replicas) {
+            for (DeployedNode replica : replicas) {
                 group.await(
                         "the replica loads",
                         () -> assertTrue(send(replica, "INFO").matches("(?s).*\n(loading:1|master_link_status:up).*")));

@@ -35,21 +35,21 @@ class QuorumOperationsIT {
         assertTrue(actual.startsWith(expected), actual);
     }
 
-    private static String forget(Node sentinel, Node node) throws IOException {
+    private static String forget(DeployedNode sentinel, DeployedNode node) throws IOException {
         return send(sentinel, "SENTINEL QUORUM FORGET group 127.0.0.1 " + node.port());
     }
 
-    private static List<Node> without(List<Node> nodes, Node node) {
+    private static List<DeployedNode> without(List<DeployedNode> nodes, DeployedNode node) {
         return nodes.stream().filter(other -> !other.equals(node)).toList();
     }
 
     private static void setDownAfter(QuorumDeployment group, int ms) throws IOException {
-        for (Node sentinel : group.sentinels) {
+        for (DeployedNode sentinel : group.sentinels) {
             assertEquals("OK", send(sentinel, "SENTINEL SET group down-after-milliseconds " + ms));
         }
     }
 
-    private static Node awaitOtherMaster(QuorumDeployment group, Node old) {
+    private static DeployedNode awaitOtherMaster(QuorumDeployment group, DeployedNode old) {
         group.await("another server is the master", () -> assertNotEquals(old, group.master()));
         return group.master();
     }
@@ -59,19 +59,20 @@ class QuorumOperationsIT {
         try (QuorumDeployment group = new QuorumDeployment(directory, ON + "\n" + SENTINEL_USER, LOGIN)) {
             for (String command : List.of("SENTINEL FAILOVER group", "SENTINEL FAILOVER group COORDINATED")) {
                 group.awaitHealthy(3);
-                Node master = group.write();
-                Node follower = without(group.sentinels, group.raftLeader()).getFirst();
+                DeployedNode master = group.write();
+                DeployedNode follower =
+                        without(group.sentinels, group.raftLeader()).getFirst();
                 group.await(command, () -> assertEquals("OK", send(follower, command)));
                 awaitOtherMaster(group, master);
             }
             group.awaitHealthy(3);
-            Node master = group.write();
+            DeployedNode master = group.write();
             assertEquals("OK", send(master, "FAILOVER"));
             awaitOtherMaster(group, master);
 
             // The master replies to the sentinels, but cannot reach its replicas.
             group.awaitHealthy(3);
-            Node isolated = group.write();
+            DeployedNode isolated = group.write();
             setDownAfter(group, 500);
             without(group.servers, isolated).forEach(other -> group.partitions.separate(isolated.port(), other.port()));
             awaitOtherMaster(group, isolated);
@@ -80,7 +81,7 @@ class QuorumOperationsIT {
             group.partitions.heal(isolated.port());
 
             // The master returns with an empty disk, and its configuration may say that it is a master.
-            Node emptied = group.awaitHealthy(3);
+            DeployedNode emptied = group.awaitHealthy(3);
             group.kill(emptied);
             group.startEmpty(emptied);
             awaitOtherMaster(group, emptied);
@@ -93,12 +94,12 @@ class QuorumOperationsIT {
     @Test
     void membersAreAddedReplacedAndForgotten() throws IOException {
         try (QuorumDeployment group = new QuorumDeployment(directory, ON, "")) {
-            Node master = group.awaitHealthy(3);
+            DeployedNode master = group.awaitHealthy(3);
             group.write();
-            Node first = group.sentinels.get(0);
-            Node second = group.sentinels.get(1);
-            Node third = group.sentinels.get(2);
-            Node replica = without(group.servers, master).getFirst();
+            DeployedNode first = group.sentinels.get(0);
+            DeployedNode second = group.sentinels.get(1);
+            DeployedNode third = group.sentinels.get(2);
+            DeployedNode replica = without(group.servers, master).getFirst();
             group.addServer("replicaof 127.0.0.1 " + master.port());
             group.addSentinel(master);
             group.awaitHealthy(4);
@@ -131,12 +132,12 @@ class QuorumOperationsIT {
 
             // Removing the master from every sentinel does not destroy the group.
             String clusterId = String.valueOf(status(third).get("cluster-id"));
-            List<Node> running = without(group.sentinels, first);
-            for (Node sentinel : running) {
+            List<DeployedNode> running = without(group.sentinels, first);
+            for (DeployedNode sentinel : running) {
                 assertEquals("1", send(sentinel, "SENTINEL RESET group"));
                 assertEquals("OK", send(sentinel, "SENTINEL REMOVE group"));
             }
-            for (Node sentinel : running) {
+            for (DeployedNode sentinel : running) {
                 assertEquals("OK", send(sentinel, "SENTINEL MONITOR group 127.0.0.1 " + master.port() + " 2"));
             }
             group.awaitHealthy(3);
@@ -148,9 +149,9 @@ class QuorumOperationsIT {
     @Test
     void theModeGoesOnAndOffWhileMembersAreDown() throws IOException {
         try (QuorumDeployment group = new QuorumDeployment(directory, "", "")) {
-            Node master = group.write();
-            Node sentinel = group.sentinels.getLast();
-            Node replica = group.servers.getLast();
+            DeployedNode master = group.write();
+            DeployedNode sentinel = group.sentinels.getLast();
+            DeployedNode replica = group.servers.getLast();
             assertEquals("off", status(sentinel).get("state"));
             assertStarts("ERR This sentinel knows no", send(sentinel, "SENTINEL QUORUM RECOVER-VOTERS group"));
             assertEquals("OK", send(master, "CONFIG SET " + ON));
@@ -181,12 +182,12 @@ class QuorumOperationsIT {
         try (QuorumDeployment group = new QuorumDeployment(directory, ON, "")) {
             group.awaitHealthy(3);
             group.write();
-            Node sentinel = group.sentinels.getFirst();
+            DeployedNode sentinel = group.sentinels.getFirst();
             assertStarts("ERR The voters have a majority", send(sentinel, "SENTINEL QUORUM RECOVER-VOTERS group"));
             assertStarts("ERR An in-sync copy", send(sentinel, "SENTINEL QUORUM RECOVER-SHARD group FORCE"));
 
             // The only sentinel left is a new one, which has to read the map from the servers.
-            group.kill(group.sentinels.toArray(Node[]::new));
+            group.kill(group.sentinels.toArray(DeployedNode[]::new));
             group.startEmpty(sentinel);
             group.awaitStatus(sentinel, "state", "no-majority");
             assertStarts("NOQUORUM", send(sentinel, "SENTINEL FAILOVER group"));
@@ -203,10 +204,10 @@ class QuorumOperationsIT {
             group.write();
 
             // Every server crashes. One has a snapshot, which is not a listed copy.
-            Node saved = without(group.servers, group.master()).getFirst();
+            DeployedNode saved = without(group.servers, group.master()).getFirst();
             assertEquals("OK", send(saved, "SAVE"));
-            group.kill(group.servers.toArray(Node[]::new));
-            for (Node server : group.servers) {
+            group.kill(group.servers.toArray(DeployedNode[]::new));
+            for (DeployedNode server : group.servers) {
                 group.start(server);
             }
             group.await(

@@ -2,6 +2,7 @@ package dev.vedette.bus.local;
 
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.ReplicationConfig;
+import dev.vedette.wire.rdb.ReplicaProfile;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;

@@ -19,5 +19,5 @@ public sealed interface Opened {
      *
      * @param from the sender's claimed name; not authenticated, but sanitized for logging
      */
-    record Refused(Refusal why, String from) implements Opened {}
+    record Refused(RejectionReason why, String from) implements Opened {}
 }

@@ -138,15 +138,15 @@ public final class Seal {
     /** Decrypts and verifies a record. The purpose and destination must equal those given to {@link #seal}. */
     public Opened open(String purpose, String place, Buffer sealed) {
         if (!isSealed(sealed)) {
-            return new Opened.Refused(Refusal.UNSEALED, from(sealed));
+            return new Opened.Refused(RejectionReason.UNSEALED, from(sealed));
         }
         int secret = secretOf(sealed);
         if (secret < 0) {
-            return new Opened.Refused(Refusal.OTHER_SECRET, from(sealed));
+            return new Opened.Refused(RejectionReason.OTHER_SECRET, from(sealed));
         }
         String from = from(sealed);
         Opened.Content content = open(secret, purpose, place, from, sealed.getBytes());
-        return content == null ? new Opened.Refused(Refusal.ALTERED, from) : content;
+        return content == null ? new Opened.Refused(RejectionReason.ALTERED, from) : content;
     }
 
     private int secretOf(Buffer sealed) {

@@ -28,7 +28,7 @@ class SealTest {
         return new Seal(ClusterSecret.of(List.of(secrets)), "10.0.0.1:5701");
     }
 
-    private static Refusal refusal(Opened opened) {
+    private static RejectionReason refusal(Opened opened) {
         return assertInstanceOf(Opened.Refused.class, opened).why();
     }
 
@@ -39,9 +39,9 @@ class SealTest {
         assertEquals(
                 new Opened.Content(SENDER.self(), sealed.number(), "10.0.0.1:5701", Buffer.buffer(content)),
                 READER.open(purpose, place, sealed.bytes()));
-        assertEquals(Refusal.ALTERED, refusal(READER.open(purpose + "x", place, sealed.bytes())));
-        assertEquals(Refusal.ALTERED, refusal(READER.open(purpose, place + "x", sealed.bytes())));
-        assertEquals(Refusal.ALTERED, refusal(READER.open("x" + purpose, place, sealed.bytes())));
+        assertEquals(RejectionReason.ALTERED, refusal(READER.open(purpose + "x", place, sealed.bytes())));
+        assertEquals(RejectionReason.ALTERED, refusal(READER.open(purpose, place + "x", sealed.bytes())));
+        assertEquals(RejectionReason.ALTERED, refusal(READER.open("x" + purpose, place, sealed.bytes())));
     }
 
     @Property(tries = 500)
@@ -61,13 +61,13 @@ class SealTest {
             assertInstanceOf(Opened.Refused.class, READER.open(PURPOSE, PLACE, sealed.getBuffer(0, length)));
         }
         assertEquals(
-                Refusal.ALTERED,
+                RejectionReason.ALTERED,
                 refusal(READER.open(PURPOSE, PLACE, sealed.copy().appendBytes(more))));
     }
 
     @Property(tries = 200)
     void bytesOfAnybodyAreRefused(@ForAll byte[] bytes) {
-        assertEquals(Refusal.UNSEALED, refusal(READER.open(PURPOSE, PLACE, Buffer.buffer(bytes))));
+        assertEquals(RejectionReason.UNSEALED, refusal(READER.open(PURPOSE, PLACE, Buffer.buffer(bytes))));
     }
 
     @Test
@@ -98,7 +98,7 @@ class SealTest {
         }
         Opened refused = after.open(
                 PURPOSE, PLACE, before.seal(PURPOSE, PLACE, Buffer.buffer("x")).bytes());
-        assertEquals(new Opened.Refused(Refusal.OTHER_SECRET, "10.0.0.1:5701"), refused);
+        assertEquals(new Opened.Refused(RejectionReason.OTHER_SECRET, "10.0.0.1:5701"), refused);
     }
 
     @Test

@@ -14,6 +14,9 @@ final class OpaqueData {
 
     static final String ARRAY_TYPE_NAME = "array";
 
+    /** The highest encoding version of a module type, and the mask of its bits in a type ID. */
+    static final int VERSION_MAX = 1023;
+
     private static final String NAME_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
     private static final int ARRAY_STRING = 0;
@@ -95,6 +98,17 @@ final class OpaqueData {
 
     static String moduleName(long typeId) {
         return name(typeId >>> 10, 9);
+    }
+
+    static long moduleTypeId(String name, int version) {
+        long bits = 0;
+        for (int i = 0; i < name.length(); i++) {
+            bits = bits << 6 | NAME_ALPHABET.indexOf(name.charAt(i));
+        }
+        if (!name(bits, 9).equals(name) || version < 0 || version > VERSION_MAX) {
+            throw new IllegalArgumentException("invalid module type " + name + " or version " + version);
+        }
+        return bits << 10 | version;
     }
 
     private static String name(long bits, int characters) {

@@ -497,14 +497,14 @@ public final class RdbWriter {
         filled += 16;
     }
 
-    private void longLittleEndian(long value) throws IOException {
+    void longLittleEndian(long value) throws IOException {
         ensureCapacity(8);
         LONG_LE.set(buffer, filled, value);
         filled += 8;
     }
 
     /** Writes an unsigned 64-bit value in the length encoding. */
-    private void unsigned(long value) throws IOException {
+    void unsigned(long value) throws IOException {
         if (value >= 0) {
             length(value);
         } else {
@@ -599,7 +599,7 @@ public final class RdbWriter {
         }
     }
 
-    private void opcode(int opcode) throws IOException {
+    void opcode(int opcode) throws IOException {
         complete();
         ensureCapacity(1);
         buffer[filled++] = (byte) opcode;
@@ -641,7 +641,7 @@ public final class RdbWriter {
         bulk(bytes, 0, bytes.length);
     }
 
-    private void bulk(byte[] array, int offset, int length) throws IOException {
+    void bulk(byte[] array, int offset, int length) throws IOException {
         if (length <= INTEGER_DIGITS_MAX) {
             long value = canonicalInteger(array, offset, length);
             if (value == (int) value) {

@@ -4,13 +4,13 @@ import dev.vedette.acl.AclClient;
 import dev.vedette.acl.AclHost;
 import dev.vedette.acl.DenialCounts;
 import dev.vedette.acl.User;
-import dev.vedette.store.client.ClientLine;
-import dev.vedette.store.client.ClientRegistry;
-import dev.vedette.store.client.PubSub;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.instance.Clock;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.client.ClientLine;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.client.PubSub;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.session.Session;
 import dev.vedette.syntax.ByteText;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,13 +23,13 @@ final class StoreHost implements AclHost {
 
     private final ServerConfig config;
     private final ClientRegistry clients;
-    private final Clock clock;
+    private final ServerClock clock;
 
     /** Set once at startup. The dispatcher is created later, because it depends on the ACL checks. */
     @Nullable
     Dispatcher dispatcher;
 
-    StoreHost(ServerConfig config, ClientRegistry clients, Clock clock) {
+    StoreHost(ServerConfig config, ClientRegistry clients, ServerClock clock) {
         this.config = config;
         this.clients = clients;
         this.clock = clock;
@@ -64,7 +64,7 @@ final class StoreHost implements AclHost {
         return config.resolve(path);
     }
 
-    private record Client(Session session, Dispatcher dispatcher, Clock clock) implements AclClient {
+    private record Client(Session session, Dispatcher dispatcher, ServerClock clock) implements AclClient {
 
         @Override
         public @Nullable User user() {

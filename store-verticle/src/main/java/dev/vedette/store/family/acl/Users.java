@@ -9,16 +9,16 @@ import dev.vedette.acl.UserLine;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.SharedCommand;
-import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.AccessControl;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.ConfigLine;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.instance.Clock;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.session.Transaction;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Transaction;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.tls.PeerNames;
 import io.netty.channel.Channel;
@@ -39,7 +39,7 @@ public final class Users implements AccessControl {
             CommandTable<Command> commands,
             ServerConfig config,
             ClientRegistry clients,
-            Clock clock,
+            ServerClock clock,
             System.Logger log) {
         this.config = config;
         this.host = new StoreHost(config, clients, clock);

@@ -11,14 +11,14 @@ import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.client.ClientLine;
-import dev.vedette.store.client.ClientState;
-import dev.vedette.store.client.Pauses;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.client.ClientLine;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.client.Pauses;
+import dev.vedette.store.state.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package dev.vedette.store.family.connection;
 
 import dev.vedette.acl.User;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.client.ClientLine;
-import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.client.ClientLine;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.session.Session;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -14,13 +14,13 @@ import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.DatabaseUse;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.Session;
 import dev.vedette.wire.resp.RedisVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -220,6 +220,6 @@ public final class ConnectionCommands {
         out.bulk("role");
         out.bulk(call.onReplica() ? "replica" : "master");
         out.bulk("modules");
-        out.array(0);
+        ModuleCommands.list(out);
     }
 }

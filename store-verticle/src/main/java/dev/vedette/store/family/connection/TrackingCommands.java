@@ -2,11 +2,11 @@ package dev.vedette.store.family.connection;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.client.ClientState;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.session.ByteKey;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.session.TrackingMode;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.session.ByteKey;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.TrackingMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

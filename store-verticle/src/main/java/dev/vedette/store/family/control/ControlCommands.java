@@ -15,7 +15,7 @@ import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.MapJson;

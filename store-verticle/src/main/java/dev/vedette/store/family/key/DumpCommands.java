@@ -16,15 +16,15 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Access;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.value.HashValue;
-import dev.vedette.store.snapshot.Payloads;
-import dev.vedette.store.snapshot.PersistenceState;
-import dev.vedette.store.snapshot.ValueBuilder;
+import dev.vedette.store.persistence.snapshot.EntryPayloads;
+import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
@@ -95,7 +95,7 @@ public final class DumpCommands {
         boolean valkey = announced == null
                 ? instance.config.getString("dump-payload-format").equals("valkey")
                 : announced.product() == ServerVersion.Product.VALKEY;
-        Payloads payloads = new Payloads(instance.config, call.nowMillis());
+        EntryPayloads payloads = new EntryPayloads(instance.config, call.nowMillis());
         call.out().bulk(valkey ? payloads.forValkey(entry) : payloads.of(entry));
     }
 
@@ -224,7 +224,7 @@ public final class DumpCommands {
     private void propagatePortably(Call call, Options options, long expireAt) {
         Args args = call.args();
         Object entry = Objects.requireNonNull(call.db().peekRaw(args.array(1), args.offset(1), args.length(1)));
-        Payloads payloads = new Payloads(instance.config, call.nowMillis());
+        EntryPayloads payloads = new EntryPayloads(instance.config, call.nowMillis());
         if (!(Entries.value(entry) instanceof HashValue hash)) {
             propagate(call, options, expireAt, payloads.of(entry));
             return;

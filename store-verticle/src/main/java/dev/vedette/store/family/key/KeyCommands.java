@@ -27,6 +27,7 @@ import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.type.DataTypes;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +137,7 @@ public final class KeyCommands {
                                     .runs(KeyCommands::objectIdletime),
                             object("encoding", "Returns a value's internal encoding.", "2.2.3")
                                     .runs(call -> object(
-                                            call, (c, entry) -> c.out().bulk(Encodings.of(entry, c.settings())))),
+                                            call, (c, entry) -> c.out().bulk(DataTypes.encoding(entry, c.settings())))),
                             object("refcount", "Returns a value's reference count.", "2.2.3")
                                     .runs(call ->
                                             object(call, (c, entry) -> c.out().integer(1)))));

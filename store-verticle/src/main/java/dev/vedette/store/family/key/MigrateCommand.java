@@ -11,20 +11,20 @@ import static dev.vedette.store.command.Command.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeySpec;
-import dev.vedette.store.client.Migrations;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.session.EndlessWait;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.snapshot.DatasetFeatures;
-import dev.vedette.store.snapshot.Payloads;
+import dev.vedette.store.persistence.snapshot.EntryPayloads;
+import dev.vedette.store.state.client.Migrations;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.EndlessWait;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * MIGRATE: moves keys to another server. The client blocks until the target replies, but the event loop does not.
- * Hashes with field TTLs that the target rejects are sent again in Valkey's format. Meanwhile, commands that would write to the keys wait in {@link dev.vedette.store.client.Migrations}.
+ * Hashes with field TTLs that the target rejects are sent again in Valkey's format. Meanwhile, commands that would write to the keys wait in {@link dev.vedette.store.state.client.Migrations}.
  */
 public final class MigrateCommand {
 
@@ -173,7 +173,7 @@ public final class MigrateCommand {
             return;
         }
         Transfer transfer = new Transfer(call, options.copy);
-        Payloads payloads = new Payloads(instance.config, call.nowMillis());
+        EntryPayloads payloads = new EntryPayloads(instance.config, call.nowMillis());
         List<List<byte[]>> commands = new ArrayList<>();
         for (int arg : keyArgs(args)) {
             Object entry = call.lookupNoTouch(arg);
@@ -242,7 +242,7 @@ public final class MigrateCommand {
         String explanation(int database) {
             return !isFormatRejected() || features.isEmpty()
                     ? ""
-                    : " (" + DatasetFeatures.describeKey(key, database) + " has "
+                    : " (" + DataNames.describeKey(key, database) + " has "
                             + Collections.max(features).requirement() + ")";
         }
     }

@@ -8,10 +8,11 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.ScanOptions;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.ExpiryMode;
-import dev.vedette.store.session.Replies;
+import dev.vedette.store.state.session.Replies;
 import dev.vedette.syntax.Glob;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.vedette.store.family.key;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.HashSlot;
-import dev.vedette.store.keyspace.value.HashValue;
+import dev.vedette.store.type.hash.HashValue;
+import dev.vedette.wire.resp.HashSlot;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

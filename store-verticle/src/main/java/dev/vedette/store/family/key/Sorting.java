@@ -1,14 +1,14 @@
 package dev.vedette.store.family.key;
 
-import dev.vedette.store.collation.Collation;
-import dev.vedette.store.collation.ServerCollation;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.value.ListValue;
-import dev.vedette.store.keyspace.value.SetValue;
-import dev.vedette.store.keyspace.value.SortedSetValue;
-import dev.vedette.store.session.Doubles;
-import dev.vedette.store.session.Replies;
+import dev.vedette.store.platform.collation.Collation;
+import dev.vedette.store.platform.collation.ServerCollation;
+import dev.vedette.store.state.session.Doubles;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.type.list.ListValue;
+import dev.vedette.store.type.set.SetValue;
+import dev.vedette.store.type.sortedset.SortedSetValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

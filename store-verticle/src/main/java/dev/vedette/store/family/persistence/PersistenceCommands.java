@@ -14,12 +14,12 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.appendonly.AppendOnlyFile;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Scripts;
-import dev.vedette.store.snapshot.PersistenceState;
-import dev.vedette.store.snapshot.Saving;
+import dev.vedette.store.persistence.aof.AppendOnlyFile;
+import dev.vedette.store.persistence.snapshot.Saving;
+import dev.vedette.store.state.disk.PersistenceState;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -3,20 +3,20 @@ package dev.vedette.store.family.persistence;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.commands.Errors;
-import dev.vedette.store.client.Pauses;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.PendingReply;
-import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.scripting.Scripting;
-import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.snapshot.DumpLoader;
-import dev.vedette.store.snapshot.DumpLoader.Outcome;
-import dev.vedette.store.snapshot.DumpLoader.Purpose;
-import dev.vedette.store.snapshot.LoadedDump;
-import dev.vedette.store.snapshot.Saving;
+import dev.vedette.store.persistence.snapshot.DumpLoader;
+import dev.vedette.store.persistence.snapshot.DumpLoader.Outcome;
+import dev.vedette.store.persistence.snapshot.DumpLoader.Purpose;
+import dev.vedette.store.persistence.snapshot.LoadedDump;
+import dev.vedette.store.persistence.snapshot.Saving;
+import dev.vedette.store.state.client.Pauses;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
 
 /**
  * DEBUG RELOAD: saves an RDB file and loads it again, so that tests can check that it holds all the data. Meanwhile the

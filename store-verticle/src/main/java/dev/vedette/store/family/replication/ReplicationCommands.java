@@ -12,7 +12,6 @@ import static dev.vedette.commands.CommandFlag.NO_MULTI;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
-import dev.vedette.bus.local.ReplicaProfile;
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore.LinkState;
@@ -23,25 +22,26 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.CopyIdentity;
-import dev.vedette.store.change.ReplicationState;
 import dev.vedette.store.command.AccessControl;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.instance.Instance;
-import dev.vedette.store.role.AckWait;
-import dev.vedette.store.role.AckWait.Goal;
-import dev.vedette.store.role.Failover;
-import dev.vedette.store.role.ReplicationOutbox;
-import dev.vedette.store.role.Roles;
-import dev.vedette.store.role.TailWait;
-import dev.vedette.store.session.ReplicaDetails;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.snapshot.DatasetFeatures;
+import dev.vedette.store.persistence.snapshot.DatasetFeatures;
+import dev.vedette.store.replication.role.AckWait;
+import dev.vedette.store.replication.role.AckWait.Goal;
+import dev.vedette.store.replication.role.PlannedFailover;
+import dev.vedette.store.replication.role.ReplicationOutbox;
+import dev.vedette.store.replication.role.Roles;
+import dev.vedette.store.replication.role.TailWait;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.ReplicaDetails;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.Session;
 import dev.vedette.syntax.Words;
 import dev.vedette.wire.rdb.RdbVersion;
+import dev.vedette.wire.rdb.ReplicaProfile;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class ReplicationCommands {
     private final ServerConfig config;
     private final Dataset dataset;
     private final Roles roles;
-    private final Failover failover;
+    private final PlannedFailover failover;
     private final ReplicationOutbox outbox;
     private final AccessControl access;
     private final ControlAgent control;
@@ -71,7 +71,7 @@ public final class ReplicationCommands {
             Instance instance,
             Dataset dataset,
             Roles roles,
-            Failover failover,
+            PlannedFailover failover,
             ReplicationOutbox outbox,
             AccessControl access,
             ControlAgent control) {
@@ -612,7 +612,7 @@ public final class ReplicationCommands {
                     : "ERR FAILOVER requires a replica in the in-sync set.";
         }
         for (ReplicaProgress replica : state.replicas().values()) {
-            if (Failover.isAt(replica, host, port)) {
+            if (PlannedFailover.isAt(replica, host, port)) {
                 if (replica.status() != ReplicaStatus.ONLINE) {
                     return "ERR FAILOVER target replica is not online.";
                 }

@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.store.family.scripting.JsonSettings.Setting;
-import dev.vedette.store.lua.Lua;
-import dev.vedette.store.lua.LuaError;
-import dev.vedette.store.lua.LuaState;
+import dev.vedette.store.platform.lua.Lua;
+import dev.vedette.store.platform.lua.LuaError;
+import dev.vedette.store.platform.lua.LuaState;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;

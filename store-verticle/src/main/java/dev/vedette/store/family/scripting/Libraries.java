@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.store.family.scripting.Library.BadLibraryException;
-import dev.vedette.store.lua.LuaState;
-import dev.vedette.store.lua.LuaUnavailableException;
-import dev.vedette.store.snapshot.PersistenceState;
+import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.store.platform.lua.LuaUnavailableException;
+import dev.vedette.store.state.disk.PersistenceState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

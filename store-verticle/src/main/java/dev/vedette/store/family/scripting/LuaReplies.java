@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.lua.Lua;
-import dev.vedette.store.lua.LuaState;
-import dev.vedette.store.session.Doubles;
-import dev.vedette.store.session.Replies;
+import dev.vedette.store.platform.lua.Lua;
+import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.store.state.session.Doubles;
+import dev.vedette.store.state.session.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

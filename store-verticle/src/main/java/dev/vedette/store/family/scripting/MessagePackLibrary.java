@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.lua.Lua;
-import dev.vedette.store.lua.LuaBuffer;
-import dev.vedette.store.lua.LuaError;
-import dev.vedette.store.lua.LuaState;
+import dev.vedette.store.platform.lua.Lua;
+import dev.vedette.store.platform.lua.LuaBuffer;
+import dev.vedette.store.platform.lua.LuaError;
+import dev.vedette.store.platform.lua.LuaState;
 
 /** The {@code cmsgpack} library: MessagePack encoding and decoding. */
 final class MessagePackLibrary {

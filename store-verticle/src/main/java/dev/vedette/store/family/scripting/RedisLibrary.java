@@ -2,11 +2,11 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.lua.Lua;
-import dev.vedette.store.lua.LuaBuffer;
-import dev.vedette.store.lua.LuaError;
-import dev.vedette.store.lua.LuaState;
-import dev.vedette.store.session.Doubles;
+import dev.vedette.store.platform.lua.Lua;
+import dev.vedette.store.platform.lua.LuaBuffer;
+import dev.vedette.store.platform.lua.LuaError;
+import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.store.state.session.Doubles;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;

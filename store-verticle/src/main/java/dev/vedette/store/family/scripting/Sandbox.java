@@ -2,10 +2,10 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
 import dev.vedette.file.Resources;
-import dev.vedette.store.lua.Lua;
-import dev.vedette.store.lua.LuaState;
-import dev.vedette.store.lua.LuaState.Outcome;
-import dev.vedette.store.memory.MemoryUse;
+import dev.vedette.store.platform.lua.Lua;
+import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.store.platform.lua.LuaState.Outcome;
+import dev.vedette.store.state.memory.MemoryUse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

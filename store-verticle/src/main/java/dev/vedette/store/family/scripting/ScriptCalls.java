@@ -7,12 +7,12 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.Routing;
-import dev.vedette.store.instance.Clock;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.session.Connection;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.SessionTransport;
+import dev.vedette.store.state.stats.ServerStats;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the commands that scripts call, in one socketless session shared by all scripts. */
@@ -25,7 +25,7 @@ final class ScriptCalls {
     /** Set by DEBUG SET-DISABLE-DENY-SCRIPTS: scripts may call noscript commands. */
     boolean allAllowed;
 
-    ScriptCalls(Clock clock, Keyspace keyspace, ServerStats stats, CommandTable<Command> commands) {
+    ScriptCalls(ServerClock clock, Keyspace keyspace, ServerStats stats, CommandTable<Command> commands) {
         this.keyspace = keyspace;
         this.stats = stats;
         this.commands = commands;
@@ -128,7 +128,7 @@ final class ScriptCalls {
     }
 
     /** A connection that sends nothing, so replies stay in the session's buffer. */
-    private static final class NoConnection implements Connection {
+    private static final class NoConnection implements SessionTransport {
         @Override
         public void flushSoon() {}
 

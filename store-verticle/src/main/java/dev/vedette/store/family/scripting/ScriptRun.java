@@ -1,8 +1,8 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.lua.LuaState;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.store.state.session.Session;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

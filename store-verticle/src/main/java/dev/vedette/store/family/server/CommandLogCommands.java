@@ -8,9 +8,9 @@ import static dev.vedette.store.command.Command.command;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.stats.CommandLog;
-import dev.vedette.store.stats.CommandLogs;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.stats.CommandLog;
+import dev.vedette.store.state.stats.CommandLogs;
 import java.util.List;
 import java.util.function.BiConsumer;
 

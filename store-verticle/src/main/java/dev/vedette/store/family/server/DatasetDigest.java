@@ -3,21 +3,15 @@ package dev.vedette.store.family.server;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.keyspace.OpaqueValue;
 import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.value.HashValue;
-import dev.vedette.store.keyspace.value.ListValue;
-import dev.vedette.store.keyspace.value.SetValue;
-import dev.vedette.store.keyspace.value.SortedSetValue;
-import dev.vedette.store.keyspace.value.StreamCursor;
-import dev.vedette.store.keyspace.value.StreamId;
-import dev.vedette.store.keyspace.value.StreamValue;
-import dev.vedette.store.session.Doubles;
+import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.store.state.session.Doubles;
 import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
@@ -27,8 +21,7 @@ import java.util.HexFormat;
  * <p>The digest uses two SHA-1 operations. Unordered items (keys, members, pairs) are <em>added</em>: their SHA-1 is
  * XORed into the digest. Ordered items (a key and its value, a field and its value, list elements) are <em>mixed</em>:
  * they are added, and then the digest is replaced by its own SHA-1. The digest covers whether a key has a TTL but not
- * its value, and a stream's entries but not its groups. Unlike in Redis, module values are digested as their serialized
- * bytes.
+ * its value, and a stream's entries but not its groups. The digest of a module value differs from Redis's.
  */
 final class DatasetDigest {
 
@@ -113,36 +106,12 @@ final class DatasetDigest {
     // ------------------------------------------------------------------ values
 
     private void mixEntry(byte[] to, Object entry) {
+        mixInt(to, Entries.type(entry).code());
         Value value = Entries.value(entry);
-        if (Entries.isString(entry)) {
-            mixInt(to, 0);
+        if (value == null) {
             mixString(to, entry);
-        } else if (value instanceof ListValue list) {
-            mixInt(to, 1);
-            ListValue.Cursor cursor = list.forward(0);
-            while (cursor.next()) {
-                mix(to, cursor.array(), cursor.offset(), cursor.length());
-            }
-        } else if (value instanceof SetValue set) {
-            mixInt(to, 2);
-            SetValue.Members members = set.members();
-            while (members.next()) {
-                add(to, members.array(), 0, members.length());
-            }
-        } else if (value instanceof SortedSetValue sorted) {
-            mixInt(to, 3);
-            mixMembers(to, sorted);
-        } else if (value instanceof HashValue hashValue) {
-            mixInt(to, 4);
-            mixPairs(to, hashValue);
-        } else if (value instanceof StreamValue stream) {
-            mixInt(to, 6);
-            mixEntries(to, stream);
-        } else if (value instanceof OpaqueValue opaque) {
-            mixInt(to, 5);
-            mix(to, opaque.payload());
         } else {
-            throw new IllegalStateException("no digest for " + value);
+            value.digest(new Content(to));
         }
         if (Entries.expireAt(entry) >= 0) {
             add(to, EXPIRES, 0, EXPIRES.length);
@@ -157,39 +126,54 @@ final class DatasetDigest {
         }
     }
 
-    private void mixMembers(byte[] to, SortedSetValue sorted) {
-        SortedSetValue.Ranked ranked = sorted.ranked(0, false);
-        byte[] one = new byte[BYTES];
-        while (ranked.next()) {
-            java.util.Arrays.fill(one, (byte) 0);
-            mix(one, ranked.array(), ranked.offset(), ranked.length());
-            mix(one, Doubles.general17(ranked.score()).getBytes(StandardCharsets.US_ASCII));
+    /** Adds one value's content to a digest. */
+    private final class Content implements ValueDigest {
+        private final byte[] to;
+        private final byte[] one = new byte[BYTES];
+
+        Content(byte[] to) {
+            this.to = to;
+        }
+
+        @Override
+        public Scope scope() {
+            return Scope.ELEMENTS;
+        }
+
+        @Override
+        public void ordered(byte[] array, int offset, int length) {
+            mix(to, array, offset, length);
+        }
+
+        @Override
+        public void member(byte[] array, int offset, int length) {
+            add(to, array, offset, length);
+        }
+
+        @Override
+        public void member(byte[] array, int offset, int length, double score) {
+            Arrays.fill(one, (byte) 0);
+            mix(one, array, offset, length);
+            mix(one, Doubles.general17(score).getBytes(StandardCharsets.US_ASCII));
             add(to, one, 0, BYTES);
         }
-    }
 
-    private void mixPairs(byte[] to, HashValue pairs) {
-        byte[] one = new byte[BYTES];
-        pairs.forEach((fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
-            java.util.Arrays.fill(one, (byte) 0);
+        @Override
+        public void field(
+                byte[] fields,
+                int fieldOffset,
+                int fieldLength,
+                byte[] values,
+                int valueOffset,
+                int valueLength,
+                long expireAtMillis) {
+            Arrays.fill(one, (byte) 0);
             mix(one, fields, fieldOffset, fieldLength);
             mix(one, values, valueOffset, valueLength);
-            if (pairs.expireAt(fields, fieldOffset, fieldLength) != -1) {
+            if (expireAtMillis != -1) {
                 add(one, FIELD_EXPIRES, 0, FIELD_EXPIRES.length);
             }
             add(to, one, 0, BYTES);
-        });
-    }
-
-    private void mixEntries(byte[] to, StreamValue stream) {
-        StreamCursor cursor = stream.cursor(StreamId.MIN, StreamId.MAX, false);
-        while (cursor.next()) {
-            String id = cursor.id().toString().replace('-', '.');
-            mix(to, id.getBytes(StandardCharsets.US_ASCII));
-            while (cursor.nextField()) {
-                mix(to, cursor.fieldArray(), cursor.fieldOffset(), cursor.fieldLength());
-                mix(to, cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
-            }
         }
     }
 }

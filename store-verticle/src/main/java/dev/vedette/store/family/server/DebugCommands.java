@@ -8,25 +8,25 @@ import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Errors;
-import dev.vedette.store.appendonly.AppendOnlyFile;
-import dev.vedette.store.client.Watches;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ConfigSaver;
-import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.family.key.Encodings;
 import dev.vedette.store.family.persistence.Reload;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
-import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Access;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.value.ListValue;
-import dev.vedette.store.role.ReplicationOutbox;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.snapshot.Payloads;
+import dev.vedette.store.persistence.aof.AppendOnlyFile;
+import dev.vedette.store.persistence.snapshot.EntryPayloads;
+import dev.vedette.store.replication.role.ReplicationOutbox;
+import dev.vedette.store.state.client.Watches;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.type.DataTypes;
+import dev.vedette.store.type.list.ListValue;
 import dev.vedette.syntax.Glob;
 import dev.vedette.wire.resp.RedisVersion;
 import java.nio.charset.StandardCharsets;
@@ -256,9 +256,9 @@ public final class DebugCommands {
         StringBuilder text = new StringBuilder("Value at:0x")
                 .append(String.format(Locale.ROOT, "%08x", Entries.address(entry)))
                 .append(" refcount:1 encoding:")
-                .append(Encodings.of(entry, call.settings()))
+                .append(DataTypes.encoding(entry, call.settings()))
                 .append(" serializedlength:")
-                .append(new Payloads(instance.config, call.nowMillis()).serializedLength(entry))
+                .append(new EntryPayloads(instance.config, call.nowMillis()).serializedLength(entry))
                 .append(" lru:")
                 .append(access)
                 .append(" lru_seconds_idle:")
@@ -288,7 +288,7 @@ public final class DebugCommands {
         if (entry == null) {
             return;
         }
-        if (!Encodings.of(entry, call.settings()).startsWith("listpack")) {
+        if (!DataTypes.encoding(entry, call.settings()).startsWith("listpack")) {
             call.fail("ERR Not a listpack encoded object.");
             return;
         }
@@ -412,7 +412,7 @@ public final class DebugCommands {
 
     /** Blocks the event loop, which stops all clients and timers of this node. */
     private static void sleep(Call call) {
-        double seconds = dev.vedette.store.session.Doubles.parse(
+        double seconds = dev.vedette.store.state.session.Doubles.parse(
                 call.args().array(2), call.args().offset(2), call.args().length(2));
         try {
             Thread.sleep(Math.max(0, Double.isNaN(seconds) ? 0 : (long) (seconds * 1000)));

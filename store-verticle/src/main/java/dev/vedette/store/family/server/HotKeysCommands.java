@@ -8,12 +8,12 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import dev.vedette.store.instance.Clock;
-import dev.vedette.store.instance.Timers;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.stats.HotKeys;
-import dev.vedette.store.stats.ServerStats;
-import dev.vedette.store.stats.TopKeys;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.instance.Timers;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.stats.HotKeys;
+import dev.vedette.store.state.stats.ServerStats;
+import dev.vedette.store.state.stats.TopKeys;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -28,18 +28,18 @@ public final class HotKeysCommands {
     private static final String SPECIAL = "request_policy:special";
 
     /** The clock and the event loop's CPU time at one moment. */
-    private record Moment(long millis, Platform.CpuTimes cpu) {}
+    private record Moment(long millis, HostDetails.CpuTimes cpu) {}
 
     /** A session. {@code end} is null while it is running. */
     private record Run(
             HotKeys keys, int count, Moment start, @Nullable Moment end) {}
 
-    private final Clock clock;
+    private final ServerClock clock;
     private final ServerStats stats;
     private @Nullable Run run;
     private Timers.@Nullable Timer deadline;
 
-    public HotKeysCommands(Clock clock, ServerStats stats) {
+    public HotKeysCommands(ServerClock clock, ServerStats stats) {
         this.clock = clock;
         this.stats = stats;
     }
@@ -83,7 +83,7 @@ public final class HotKeysCommands {
     }
 
     private Moment now() {
-        return new Moment(clock.tick(), Platform.threadCpu());
+        return new Moment(clock.tick(), HostDetails.threadCpu());
     }
 
     private void start(Call call) {

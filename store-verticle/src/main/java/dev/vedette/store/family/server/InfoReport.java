@@ -5,30 +5,32 @@ import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
 import dev.vedette.commands.CommandTable;
-import dev.vedette.store.appendonly.AppendOnlyState;
-import dev.vedette.store.change.LinkHistory;
-import dev.vedette.store.change.ReplicationState;
-import dev.vedette.store.client.ClientState;
-import dev.vedette.store.client.PubSub;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.LatencyHistogram;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.dataset.Dataset;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
-import dev.vedette.store.instance.Instance;
 import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.machine.GcPauses;
-import dev.vedette.store.memory.MemoryUse;
-import dev.vedette.store.role.Roles;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.snapshot.PersistenceState;
-import dev.vedette.store.stats.CommandLog;
-import dev.vedette.store.stats.CommandLogs;
-import dev.vedette.store.stats.ServerStats;
+import dev.vedette.store.platform.machine.GcPauses;
+import dev.vedette.store.replication.role.Roles;
+import dev.vedette.store.state.change.LinkHistory;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.client.PubSub;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.disk.AppendOnlyState;
+import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.memory.MemoryUse;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.CommandLog;
+import dev.vedette.store.state.stats.CommandLogs;
+import dev.vedette.store.state.stats.ServerStats;
+import dev.vedette.store.type.DataTypes;
+import dev.vedette.store.type.spi.ModuleType;
 import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
 import java.util.Locale;
@@ -97,7 +99,7 @@ final class InfoReport {
         section("stats", "Stats", this::stats);
         section("replication", "Replication", this::replication);
         section("cpu", "CPU", this::cpu);
-        section(wanted != null && wanted.contains("module_list") ? "module_list" : "modules", "Modules", () -> {});
+        section(wanted != null && wanted.contains("module_list") ? "module_list" : "modules", "Modules", this::modules);
         section("commandstats", "Commandstats", this::commandStats);
         section("errorstats", "Errorstats", this::errorStats);
         section("latencystats", "Latencystats", this::latencyStats);
@@ -149,13 +151,13 @@ final class InfoReport {
         field("redis_version", config.getString(RedisVersion.DIRECTIVE));
         field("server_name", "vedette");
         field("vedette_version", facts.vedetteVersion());
-        field("vertx_version", Platform.VERTX_VERSION);
-        field("java_version", Platform.JAVA_VERSION);
+        field("vertx_version", HostDetails.VERTX_VERSION);
+        field("java_version", HostDetails.JAVA_VERSION);
         field("redis_git_sha1", "00000000");
         field("redis_git_dirty", 0);
-        field("redis_build_id", Platform.buildId(facts.vedetteVersion()));
+        field("redis_build_id", HostDetails.buildId(facts.vedetteVersion()));
         field("redis_mode", config.isSentinel() ? "sentinel" : dataset.keyspace.isBySlot() ? "cluster" : "standalone");
-        field("os", Platform.OS);
+        field("os", HostDetails.OS);
         field("arch_bits", 64);
         field("monotonic_clock", "POSIX clock_gettime");
         field("multiplexing_api", facts.transport());
@@ -588,8 +590,8 @@ final class InfoReport {
     // ------------------------------------------------------------------ cpu
 
     private void cpu() {
-        Platform.CpuTimes process = Platform.processCpu();
-        Platform.CpuTimes thread = Platform.threadCpu();
+        HostDetails.CpuTimes process = HostDetails.processCpu();
+        HostDetails.CpuTimes thread = HostDetails.threadCpu();
         field("used_cpu_sys", seconds(process.systemTicks()));
         field("used_cpu_user", seconds(process.userTicks()));
         field("used_cpu_sys_children", seconds(process.childSystemTicks()));
@@ -603,6 +605,15 @@ final class InfoReport {
     }
 
     // ------------------------------------------------------------------ commands and errors
+
+    private void modules() {
+        for (ModuleType.Provider module : DataTypes.modules()) {
+            field(
+                    "module",
+                    "name=" + module.name() + ",ver=" + module.version()
+                            + ",api=1,filters=0,usedby=[],using=[],options=[]");
+        }
+    }
 
     private void commandStats() {
         for (Command command : commands.declared()) {

@@ -1,7 +1,7 @@
 package dev.vedette.store.family.server;
 
-import dev.vedette.store.instance.Settings;
-import dev.vedette.store.stats.LatencyMonitor;
+import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.stats.LatencyMonitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.vedette.store.family.server;
 
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.memory.MemoryUse;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.memory.MemoryUse;
 
 /**
  * A sample of the node's memory usage in bytes, with derived metrics, for INFO memory and MEMORY STATS. "Cells" are the

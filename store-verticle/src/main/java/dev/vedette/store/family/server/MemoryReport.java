@@ -1,9 +1,9 @@
 package dev.vedette.store.family.server;
 
-import dev.vedette.store.client.ClientRegistry;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.dataset.Dataset;
-import dev.vedette.store.memory.MemoryUse;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.memory.MemoryUse;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.session.Session;
+import dev.vedette.store.state.session.Session;
 import java.util.List;
 import java.util.Set;
 

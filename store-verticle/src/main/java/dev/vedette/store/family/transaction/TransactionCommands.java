@@ -14,14 +14,14 @@ import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.appendonly.AppendOnlyState;
-import dev.vedette.store.client.Watches;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.session.DeferredExec;
-import dev.vedette.store.session.Replies;
-import dev.vedette.store.session.Session;
-import dev.vedette.store.session.Transaction;
+import dev.vedette.store.state.client.Watches;
+import dev.vedette.store.state.disk.AppendOnlyState;
+import dev.vedette.store.state.session.DeferredExec;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Transaction;
 import java.util.List;
 
 /** MULTI, EXEC, DISCARD, WATCH, UNWATCH. */

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.lua.Lua;
-import dev.vedette.store.lua.LuaState;
+import dev.vedette.store.platform.lua.Lua;
+import dev.vedette.store.platform.lua.LuaState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;

@@ -33,9 +33,9 @@ class CommandSyntaxTest {
     void theLeastNumberOfArgumentsIsTheArity() {
         Set<String> wrong = new TreeSet<>();
         for (Command command : new MemoryServer().store.commands.declared()) {
-            assertTrue(CommandSyntax.isDeclared(command.fullName()), command.fullName());
+            assertTrue(command.syntax() != null || CommandSyntax.isDeclared(command.fullName()), command.fullName());
             int words = command.parent() == null ? 1 : 2;
-            int least = words + least(CommandSyntax.of(command.fullName()).arguments);
+            int least = words + least(CommandSyntax.of(command).arguments);
             if (command.handler() != null && least != Math.abs(command.arity())) {
                 wrong.add(command.fullName());
             }

@@ -31,7 +31,7 @@ final class BootConnection {
 
     private static @Nullable Object detail(Object proxy, Method getter, Target target) throws Throwable {
         boolean sentinel = getter.getDeclaringClass().getSimpleName().equals("Sentinel");
-        Login login = sentinel ? target.sentinelLogin() : target.login();
+        NodeCredentials login = sentinel ? target.sentinelLogin() : target.login();
         return switch (getter.getName()) {
             case "getStandalone" -> details(getter.getReturnType(), target);
             case "getSentinel" -> target.hasSentinels() ? details(getter.getReturnType(), target) : null;

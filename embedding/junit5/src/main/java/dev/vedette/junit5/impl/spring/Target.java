@@ -12,8 +12,8 @@ record Target(
         VedetteDeployment deployment,
         VedetteNode master,
         boolean isCluster,
-        Login login,
-        Login sentinelLogin,
+        NodeCredentials login,
+        NodeCredentials sentinelLogin,
         int database) {
 
     static final String PREFIX = "spring.data.redis.";
@@ -25,14 +25,16 @@ record Target(
         boolean cluster = own.containsKey(PREFIX + "cluster.nodes");
         String username = settings.get(PREFIX + "username");
         String password = own.get(PREFIX + "password");
-        Login login = Stream.of(new Login(username, settings.get(PREFIX + "password")), new Login(username, password))
+        NodeCredentials login = Stream.of(
+                        new NodeCredentials(username, settings.get(PREFIX + "password")),
+                        new NodeCredentials(username, password))
                 .filter(candidate -> candidate.isAcceptedBy(master))
                 .findFirst()
-                .orElse(new Login(null, password));
-        Login sentinelLogin =
-                new Login(settings.get(PREFIX + "sentinel.username"), settings.get(PREFIX + "sentinel.password"));
+                .orElse(new NodeCredentials(null, password));
+        NodeCredentials sentinelLogin = new NodeCredentials(
+                settings.get(PREFIX + "sentinel.username"), settings.get(PREFIX + "sentinel.password"));
         if (deployment.sentinels().stream().limit(1).noneMatch(sentinelLogin::isAcceptedBy)) {
-            sentinelLogin = Login.NONE;
+            sentinelLogin = NodeCredentials.NONE;
         }
         int database = cluster ? 0 : configuredDatabase(settings);
         if (database != 0

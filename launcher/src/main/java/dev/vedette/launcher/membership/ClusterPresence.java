@@ -1,0 +1,81 @@
+package dev.vedette.launcher.membership;
+
+import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.wire.bus.NodeAddresses;
+import dev.vedette.wire.bus.NodeCommand;
+import dev.vedette.wire.bus.NodeStatus;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Represents a server in the Hazelcast cluster. Publishes its {@link NodeStatus} every second, and immediately on
+ * request or when its role or master link changes. Also executes the console's {@link NodeCommand} requests.
+ *
+ * <p>A hung node publishes nothing, so other members see it as unresponsive. Runs on the clustered Vert.x instance's
+ * event loop; {@link #publishNow} may be called from any thread.
+ */
+public final class ClusterPresence {
+
+    private static final long PERIOD_MILLIS = 1000;
+
+    private final Vertx vertx;
+    private final ClusterBus bus;
+    private final String node;
+    private final NodeClient client;
+    private final System.Logger log;
+    private final List<ClusterBus.Subscription> hearings = new ArrayList<>();
+    private long timer;
+    private volatile boolean infoPending;
+
+    private ClusterPresence(Vertx vertx, String node, NodeClient client, System.Logger log) {
+        this.vertx = vertx;
+        this.bus = ClusterBus.of(vertx);
+        this.node = node;
+        this.client = client;
+        this.log = log;
+    }
+
+    /**
+     * Starts publishing.
+     *
+     * @param vertx the clustered instance, which may be shared by several nodes in one process
+     * @param node the node's {@code host:port}
+     */
+    public static ClusterPresence begin(Vertx vertx, String node, NodeClient client, System.Logger log) {
+        ClusterPresence presence = new ClusterPresence(vertx, node, client, log);
+        presence.begin();
+        return presence;
+    }
+
+    private void begin() {
+        hearings.add(bus.onStatusRequest(this::publishNow));
+        hearings.add(bus.answer(new NodeAddresses(node).command(), client::execute));
+        timer = vertx.setPeriodic(0, PERIOD_MILLIS, tick -> publishNow());
+    }
+
+    /** Publishes the node's current status. */
+    public void publishNow() {
+        if (infoPending) {
+            return; // The pending INFO request will return the current status.
+        }
+        infoPending = true;
+        client.info().onComplete(answer -> {
+            infoPending = false;
+            if (answer.succeeded()) {
+                bus.publish(
+                        NodeStatus.ADDRESS,
+                        new NodeStatus(node, NodeStatus.SERVER, System.currentTimeMillis(), answer.result()));
+            } else {
+                log.log(Level.DEBUG, "Cannot get this node's status for the cluster: " + answer.cause());
+            }
+        });
+    }
+
+    /** Stops publishing and stops handling requests. */
+    public void close() {
+        vertx.cancelTimer(timer);
+        hearings.forEach(ClusterBus.Subscription::end);
+    }
+}

@@ -1,0 +1,157 @@
+package dev.vedette.launcher.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.launcher.config.ClusterKeyFile;
+import dev.vedette.launcher.log.NodeLog;
+import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.OpenSslTool;
+import dev.vedette.wire.bus.BallotCast;
+import dev.vedette.wire.tls.TlsInfo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members with certificates of one authority hear one another, and nobody else does. */
+class ClusterTlsIT {
+
+    private static final Path CERTIFICATES =
+            Path.of("src", "test", "resources", "cluster-certificates").toAbsolutePath();
+
+    @TempDir
+    Path directory;
+
+    private final List<ClusterMember> members = new ArrayList<>();
+
+    @AfterEach
+    void leave() throws Exception {
+        for (ClusterMember member : members) {
+            member.leave().toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
+        }
+        TlsInfo.setEventBus(null);
+    }
+
+    private static Map<ClusterKeyFile, String> filesOf(String who) {
+        Map<ClusterKeyFile, String> files = new EnumMap<>(ClusterKeyFile.class);
+        files.put(ClusterKeyFile.CERTIFICATE, CERTIFICATES.resolve(who + ".pem").toString());
+        files.put(ClusterKeyFile.KEY, CERTIFICATES.resolve(who + ".key").toString());
+        files.put(
+                ClusterKeyFile.AUTHORITIES,
+                CERTIFICATES.resolve("authority.pem").toString());
+        return files;
+    }
+
+    /** What a member hears that has joined with these files. */
+    private List<BallotCast> joined(Map<ClusterKeyFile, String> files) throws Exception {
+        Path file = directory.resolve("cluster.xml");
+        Files.writeString(
+                file,
+                Files.readString(Path.of("..", "cluster.xml"))
+                        .replace(">vedette<", ">tls-" + ProcessHandle.current().pid() + "<"));
+        NodeLog log = new NodeLog("member");
+        log.writeTo(directory.resolve("log"));
+        ClusterMember member = ClusterMember.join(
+                        ClusterFile.read(file)
+                                .with(ClusterKeys.read(files, Map.of("VEDETTE_CLUSTER_KEY_FILE_PASS", "secret"))),
+                        NodeVertx.options(1),
+                        "",
+                        log)
+                .toCompletionStage()
+                .toCompletableFuture()
+                .get(1, TimeUnit.MINUTES);
+        members.add(member);
+        List<BallotCast> heard = new CopyOnWriteArrayList<>();
+        ClusterBus.of(member.vertx()).subscribe(BallotCast.ADDRESS, BallotCast.class, heard::add);
+        return heard;
+    }
+
+    private void say(int member, BallotCast ballot) {
+        ClusterBus.of(members.get(member).vertx()).publish(BallotCast.ADDRESS, ballot);
+    }
+
+    @Test
+    void onlyThoseWithACertificateHearOneAnother() throws Exception {
+        List<BallotCast> first = joined(filesOf("member"));
+        List<BallotCast> second = joined(filesOf("member"));
+        List<BallotCast> stranger = joined(filesOf("stranger"));
+        List<BallotCast> plain = joined(Map.of());
+        BallotCast ofFirst = new BallotCast("mymaster", 1, "first", "leader");
+        BallotCast ofSecond = new BallotCast("mymaster", 1, "second", "leader");
+        Eventually.holds("the members hear one another", () -> {
+            say(2, new BallotCast("mymaster", 2, "stranger", "stranger"));
+            say(3, new BallotCast("mymaster", 3, "plain", "plain"));
+            say(0, ofFirst);
+            say(1, ofSecond);
+            assertTrue(first.contains(ofSecond) && second.contains(ofFirst), first + " " + second);
+        });
+        assertEquals(Set.of(ofFirst, ofSecond), Set.copyOf(first));
+        assertEquals(Set.of(ofFirst, ofSecond), Set.copyOf(second));
+        for (List<BallotCast> outside : List.of(stranger, plain)) {
+            assertFalse(outside.contains(ofFirst) || outside.contains(ofSecond), outside.toString());
+        }
+    }
+
+    @Test
+    void anExpiredMemberIsRefusedUntilItsCertificateIsRenewed() throws Exception {
+        OpenSslTool openssl = new OpenSslTool(directory);
+        openssl.authority("ca");
+        openssl.key("good", "-algorithm ed25519");
+        openssl.issue("good", "ca", 2);
+        openssl.run("openssl pkcs8 -topk8 -v2 des3 -in good.key -passout pass:secret -out locked; mv locked good.key");
+        openssl.issue("late", "late", -1);
+        openssl.run("cat ca.crt late.crt > trusted.crt");
+        List<BallotCast> good = joined(generatedFiles("good"));
+        List<BallotCast> late = joined(generatedFiles("late"));
+        BallotCast before = new BallotCast("mymaster", 1, "late", "leader");
+        Eventually.holds("the expired member receives its own message", () -> {
+            say(1, before);
+            assertTrue(late.contains(before));
+        });
+        assertEquals(0, TlsInfo.certificates().getFirst().expiresInSeconds(System.currentTimeMillis()));
+        assertEquals(List.of(), good);
+
+        openssl.issue("late", "ca", 2);
+        BallotCast after = new BallotCast("mymaster", 2, "late", "leader");
+        Eventually.holds("the renewed member is admitted", () -> {
+            say(1, after);
+            assertTrue(good.contains(after));
+        });
+        assertEquals(Set.of(after), Set.copyOf(good));
+    }
+
+    private Map<ClusterKeyFile, String> generatedFiles(String name) {
+        return Map.of(
+                ClusterKeyFile.CERTIFICATE, directory.resolve(name + ".crt").toString(),
+                ClusterKeyFile.KEY, directory.resolve(name + ".key").toString(),
+                ClusterKeyFile.AUTHORITIES, directory.resolve("trusted.crt").toString());
+    }
+
+    @Test
+    void eachMistakeIsOneLineThatNamesTheOption() {
+        Map<ClusterKeyFile, String> files = filesOf("member");
+        files.remove(ClusterKeyFile.AUTHORITIES);
+        assertEquals(
+                "TLS between the members of a cluster also needs --cluster-ca-cert-file",
+                assertThrows(IOException.class, () -> ClusterKeys.read(files, Map.of()))
+                        .getMessage());
+        files.put(ClusterKeyFile.AUTHORITIES, CERTIFICATES.resolve("member.key").toString());
+        String message = String.valueOf(assertThrows(IOException.class, () -> ClusterKeys.read(files, Map.of()))
+                .getMessage());
+        assertTrue(message.startsWith("Cannot use --cluster-ca-cert-file "), message);
+    }
+}

@@ -1,0 +1,195 @@
+package dev.vedette.tools.backup;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.syntax.Words;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Ports;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.RunningProgram;
+import dev.vedette.testkit.Servers;
+import dev.vedette.testkit.TestClient;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** {@code vedette check --replicas}, with Vedette on one side and Redis on the other. */
+@Execution(ExecutionMode.CONCURRENT)
+class ComparisonIT {
+
+    /** Writes a key of each type. ARGV has their prefix and their number of elements. */
+    private static final String FILL = """
+    local p, pad = ARGV[1], string.rep('x', 1000)
+    for i = 1, tonumber(ARGV[2]) do
+      redis.call('append', p .. 'string', pad)
+      redis.call('rpush', p .. 'list', pad .. i)
+      redis.call('sadd', p .. 'set', pad .. i)
+      redis.call('hset', p .. 'hash', i, pad)
+      redis.call('zadd', p .. 'zset', i / 10, pad .. i)
+      redis.call('xadd', p .. 'stream', i .. '-1', 'f', pad)
+    end
+    redis.call('xgroup', 'create', p .. 'stream', 'g', 0)
+    redis.call('xreadgroup', 'group', 'g', 'c', 'streams', p .. 'stream', '>')
+    """;
+
+    private Path scratch;
+    private Servers servers;
+
+    @BeforeEach
+    void setUp(@TempDir Path temporary) {
+        scratch = temporary;
+        servers = new Servers(temporary);
+    }
+
+    @AfterEach
+    void tearDown() throws IOException {
+        servers.close();
+    }
+
+    private static String address(Node node) {
+        return "127.0.0.1:" + node.port();
+    }
+
+    private Run check(Node... nodes) throws Exception {
+        return Run.vedette(
+                scratch,
+                Stream.concat(Stream.of("check", "--replicas"), Stream.of(nodes).map(ComparisonIT::address))
+                        .toArray());
+    }
+
+    private static void run(Node node, String commands) throws IOException {
+        try (TestClient client = node.connect()) {
+            for (String command : commands.split("; ", -1)) {
+                Reply reply = client.call(Objects.requireNonNull(Words.split(ByteText.bytes(command)))
+                        .toArray(byte[][]::new));
+                assertFalse(reply.isError(), command + ": " + reply);
+            }
+        }
+    }
+
+    @Test
+    void namesEachKindOfDifferenceInSmallAndLargeKeys() throws Exception {
+        Node master = servers.start(Maker.VEDETTE);
+        Node replica = servers.start(Maker.REDIS, "replica-read-only no");
+        String fill = "EVAL " + Quoting.quote(FILL) + " 0 ";
+        run(
+                master,
+                fill + "small: 3; " + fill
+                        + "large: 1200; PFADD hll a; SET ttl v EX 9999; SET type v; SET \"\\xff\" v");
+        check(master).expect(4, "no replica");
+        replica.follow(master);
+        replica.awaitSynced(master);
+        run(replica, "PFCOUNT hll; CONFIG RESETSTAT");
+        check(master).expect(0, "16 keys, no difference");
+        assertTrue(
+                replica.info("commandstats", "cmdstat_dump").startsWith("calls=10,"), "large keys are read in pages");
+
+        String changes =
+                "APPEND @string y; LSET @list -1 y; SPOP @set; HSET @hash 3 y; ZPOPMAX @zset; XACK @stream g 3-1";
+        run(replica, changes.replace("@", "small:") + "; " + changes.replace("@", "large:"));
+        run(replica, "PERSIST ttl; DEL type \"\\xff\"; SADD type v; SELECT 5; SET stray v");
+        check(replica)
+                .expect(
+                        1,
+                        "1 missing, 1 extra, 14 different",
+                        "key \"large:stream\" in database 0 has another value on " + address(replica),
+                        "\"ttl\" in database 0 expires never",
+                        "has the type set instead of string",
+                        "\"\\xff\" in database 0 is missing",
+                        "\"stray\" in database 5 exists only");
+    }
+
+    @Test
+    void concurrentWritesNeitherCauseNorHideADifference() throws Exception {
+        Node master = servers.start(Maker.REDIS);
+        Node replica = servers.start(Maker.REDIS, "replica-read-only no");
+        run(master, "DEBUG POPULATE 2000");
+        replica.follow(master);
+        replica.awaitSynced(master);
+        run(replica, "SET key:7 wrong");
+        String writes = "redis.call('incr', 'hot') redis.call('psetex', 'ttl' .. ARGV[1], 20, 1)"
+                + " if redis.call('del', ARGV[1]) == 0 then redis.call('set', ARGV[1], 1) end";
+        try (RunningProgram _ = Program.of(
+                        "redis-benchmark",
+                        "-p",
+                        master.port(),
+                        "-c",
+                        1,
+                        "-n",
+                        10_000_000,
+                        "-r",
+                        100,
+                        "eval",
+                        writes,
+                        0,
+                        "__rand_int__")
+                .in(scratch)
+                .start()) {
+            Eventually.equal("the writes have begun", "1", () -> TestClient.text(master.port(), "EXISTS", "hot"));
+            check(master).expect(1, "\"key:7\"", "0 missing, 0 extra, 1 different");
+        }
+    }
+
+    @Test
+    void comparesAClusterWithAServerAndWithItsReplicas() throws Exception {
+        List<Node> nodes = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            int busPort = Ports.reserve();
+            Node node = servers.start(Maker.REDIS, "cluster-enabled yes", "cluster-port " + busPort);
+            for (Node other : nodes) {
+                run(other, "CLUSTER MEET 127.0.0.1 " + node.port() + " " + busPort);
+            }
+            nodes.add(node);
+        }
+        Node first = nodes.getFirst();
+        Node replica = nodes.getLast();
+        run(first, "CLUSTER ADDSLOTSRANGE 0 8000");
+        run(nodes.get(1), "CLUSTER ADDSLOTSRANGE 8001 16383");
+        for (Node node : nodes) {
+            Eventually.match(
+                    "the cluster is up",
+                    () -> TestClient.text(node.port(), "CLUSTER", "INFO"),
+                    info -> info.contains("cluster_state:ok"));
+        }
+        run(first, "SET b 1");
+        run(nodes.get(1), "SET a 1");
+        run(replica, "CLUSTER REPLICATE " + TestClient.text(first.port(), "CLUSTER", "MYID"));
+
+        Node single = servers.start(Maker.REDIS);
+        run(single, "MSET a 1 b 1");
+        check(single, first).expect(0, "2 keys, no difference");
+        run(
+                single,
+                "SET a 2; SELECT 1; SET b 1; FUNCTION LOAD \"#!lua name=l\\nredis.register_function('f', function() end)\"");
+        check(single, first)
+                .expect(
+                        1,
+                        "\"a\" in database 0 has another value on " + address(nodes.get(1)),
+                        "\"b\" in database 1 is missing",
+                        "function library \"l\" is missing");
+
+        replica.awaitSynced(first);
+        Eventually.match(
+                "the replica is known",
+                () -> TestClient.text(first.port(), "CLUSTER", "NODES"),
+                text -> text.contains("slave"));
+        check(nodes.get(1)).expect(0, address(replica) + ": 1 key, no difference", "has no replica");
+        replica.close();
+        check(first).expect(3, "NOT COMPARED: " + address(replica));
+    }
+}

@@ -1,0 +1,30 @@
+package dev.vedette.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** Recursive directory operations. */
+public final class Directories {
+
+    private Directories() {}
+
+    /**
+     * Deletes a directory tree without following symbolic links. Does nothing if the directory does not exist.
+     *
+     * @throws IOException if an entry cannot be deleted; earlier deletions are not undone
+     * @throws java.io.UncheckedIOException if a directory cannot be listed
+     */
+    public static void delete(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (Stream<Path> entries = Files.walk(directory)) {
+            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(entry);
+            }
+        }
+    }
+}

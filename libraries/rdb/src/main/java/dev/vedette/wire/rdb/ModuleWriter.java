@@ -1,0 +1,53 @@
+package dev.vedette.wire.rdb;
+
+import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Writes the fields of one module value ({@link RdbFormat#TYPE_MODULE_2}). {@link ModuleReader} reads them. */
+@ApiStatus.Internal
+public final class ModuleWriter {
+
+    private final RdbWriter out;
+
+    /**
+     * Starts a value, without its key.
+     *
+     * @param typeName nine characters out of {@code A-Z a-z 0-9 - _}
+     * @param version the encoding version, from 0 to 1023
+     */
+    public ModuleWriter(RdbWriter out, String typeName, int version) throws IOException {
+        this.out = out;
+        long typeId = OpaqueData.moduleTypeId(typeName, version);
+        out.opcode(RdbFormat.TYPE_MODULE_2);
+        out.unsigned(typeId);
+    }
+
+    public void unsigned(long value) throws IOException {
+        out.unsigned(RdbFormat.MODULE_UINT);
+        out.unsigned(value);
+    }
+
+    /** Writes a signed field with the opcode of an unsigned one, as Redis does. */
+    public void signed(long value) throws IOException {
+        unsigned(value);
+    }
+
+    public void doubleValue(double value) throws IOException {
+        out.unsigned(RdbFormat.MODULE_DOUBLE);
+        out.longLittleEndian(Double.doubleToRawLongBits(value));
+    }
+
+    public void string(byte[] array, int offset, int length) throws IOException {
+        out.unsigned(RdbFormat.MODULE_STRING);
+        out.bulk(array, offset, length);
+    }
+
+    public void string(byte[] bytes) throws IOException {
+        string(bytes, 0, bytes.length);
+    }
+
+    /** Ends the value. */
+    public void end() throws IOException {
+        out.unsigned(RdbFormat.MODULE_EOF);
+    }
+}

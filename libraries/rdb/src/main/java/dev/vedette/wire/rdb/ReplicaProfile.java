@@ -1,0 +1,24 @@
+package dev.vedette.wire.rdb;
+
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts that decide whether a replica can be served.
+ *
+ * @param announced the version from REPLCONF, or null if the replica announced none, as Redis does
+ * @param assumed repl-assumed-replica-version, which applies if the version cannot be queried either
+ * @param features the features of the requested data at the time of PSYNC, each with a description of one key or library
+ *     that uses it
+ */
+@ApiStatus.Internal
+public record ReplicaProfile(
+        @Nullable ServerVersion announced, ServerVersion assumed, Map<DataFeature, String> features) {
+
+    /** The REPLCONF capa value by which Vedette identifies itself. It takes precedence over REPLCONF version. */
+    public static final String CAPABILITY = "vedette";
+
+    /** The REPLCONF version that Vedette announces, so that a Valkey master sends its current format. */
+    public static final String VALKEY_VERSION = "9.1.0";
+}

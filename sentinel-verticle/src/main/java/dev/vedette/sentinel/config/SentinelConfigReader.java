@@ -1,0 +1,621 @@
+package dev.vedette.sentinel.config;
+
+import dev.vedette.config.Directive;
+import dev.vedette.config.Directives;
+import dev.vedette.config.ParsedValue;
+import dev.vedette.sentinel.config.SentinelSettings.Address;
+import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
+import dev.vedette.syntax.BytePath;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.ConfigLines;
+import dev.vedette.syntax.PathGlob;
+import dev.vedette.syntax.UnreadableTextException;
+import dev.vedette.syntax.Words;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses sentinel.conf as Redis 7.0 does. Ordinary directives take effect line by line. The {@code sentinel} lines may
+ * appear in any order, so they are applied at the end in three passes: global options, {@code monitor} lines, then
+ * per-master options.
+ */
+@ApiStatus.Internal
+public final class SentinelConfigReader {
+
+    /** The result of parsing. */
+    public sealed interface Outcome {
+        /**
+         * The configuration is valid.
+         *
+         * @param config the parsed configuration
+         */
+        record Read(SentinelConfig config) implements Outcome {}
+
+        /**
+         * The configuration is invalid, and the process must not start.
+         *
+         * @param error the location and cause
+         */
+        record Refused(ConfigError error) implements Outcome {}
+    }
+
+    private static final Set<String> BEFORE_MASTERS = Set.of(
+            "announce-ip",
+            "announce-port",
+            "deny-scripts-reconfig",
+            "sentinel-user",
+            "sentinel-pass",
+            "current-epoch",
+            "myid",
+            "resolve-hostnames",
+            "announce-hostnames");
+
+    private static final String NO_SUCH_MASTER = "No such master with specified name.";
+    private static final int RUN_ID_LENGTH = 40;
+    private static final int INCLUDE_DEPTH_MAX = 64;
+
+    /** A {@code sentinel} line that is queued for one of the three passes. */
+    private record SentinelLine(List<String> words, int number, String text, boolean included) {}
+
+    /** Carries an error out of nested includes. Never escapes this class. */
+    private static final class Refusal extends Exception {
+        final transient ConfigError error;
+
+        Refusal(ConfigError error) {
+            super(error.reason());
+            this.error = error;
+        }
+    }
+
+    private final Map<String, List<String>> directives = new LinkedHashMap<>();
+    private final Map<String, List<String>> ownUsers = new LinkedHashMap<>();
+    private final Map<String, List<String>> includedUsers = new LinkedHashMap<>();
+    private final Map<String, String> renamedCommands = new LinkedHashMap<>();
+    private final List<SentinelLine> forAll = new ArrayList<>();
+    private final List<SentinelLine> monitors = new ArrayList<>();
+    private final List<SentinelLine> forMasters = new ArrayList<>();
+    private final Set<String> included = new HashSet<>();
+    private Path directory;
+    private int depth;
+    private boolean lineIsIncluded;
+
+    private @Nullable String myId;
+    private long currentEpoch;
+    private boolean denyScriptsReconfig = true;
+    private boolean resolveHostnames;
+    private boolean announceHostnames;
+    private String announceIp = "";
+    private int announcePort;
+    private @Nullable String sentinelUser;
+    private @Nullable String sentinelPass;
+    private final Map<String, MasterDraft> masters = new LinkedHashMap<>();
+
+    private SentinelConfigReader(Path workingDirectory) {
+        this.directory = workingDirectory.toAbsolutePath().normalize();
+        directives.put("latency-tracking-info-percentiles", List.of("50", "99", "99.9"));
+        directives.put("port", List.of(String.valueOf(SentinelConfig.DEFAULT_PORT)));
+        directives.put("protected-mode", List.of("no"));
+        directives.put("dir", List.of(BytePath.text(directory)));
+    }
+
+    /**
+     * Parses a configuration. Accesses the file system to read includes and to check {@code dir}, scripts and the log
+     * file.
+     *
+     * @param file the file's contents, one byte per char
+     * @param overrides the command-line directives, one per line; applied after the file
+     * @param workingDirectory the base for relative paths until a {@code dir} directive changes it
+     */
+    public static Outcome read(String file, String overrides, Path workingDirectory) {
+        SentinelConfigReader reader = new SentinelConfigReader(workingDirectory);
+        try {
+            List<ConfigLines.Line> lines = new ArrayList<>(linesOf(file, 1));
+            lines.addAll(linesOf(overrides, lines.size() + 1));
+            reader.readLines(lines);
+            for (List<SentinelLine> round : List.of(reader.forAll, reader.monitors, reader.forMasters)) {
+                // Apply included lines first. The main file must override them, because changes are saved to the main
+                // file.
+                round.sort(Comparator.comparing(line -> !line.included));
+                for (SentinelLine line : round) {
+                    Optional<String> refused = reader.applySentinelLine(line);
+                    if (refused.isPresent()) {
+                        throw new Refusal(new ConfigError(line.number, line.text, refused.get()));
+                    }
+                }
+            }
+            return new Outcome.Read(reader.finish());
+        } catch (Refusal refusal) {
+            return new Outcome.Refused(refusal.error);
+        }
+    }
+
+    private SentinelConfig finish() throws Refusal {
+        List<SentinelSettings.Master> finished =
+                masters.values().stream().map(MasterDraft::finish).toList();
+        SentinelSettings settings = new SentinelSettings(
+                myId,
+                currentEpoch,
+                denyScriptsReconfig,
+                resolveHostnames,
+                announceHostnames,
+                announceIp,
+                announcePort,
+                sentinelUser,
+                sentinelPass,
+                finished);
+        Map<String, List<String>> users = new LinkedHashMap<>(includedUsers);
+        users.putAll(ownUsers);
+        SentinelConfig config = new SentinelConfig(
+                directives,
+                included,
+                directory,
+                List.copyOf(users.values()),
+                List.copyOf(includedUsers.values()),
+                renamedCommands,
+                settings);
+        if (!config.logfile().isEmpty()) {
+            Path log = BytePath.resolve(directory, config.logfile());
+            @Nullable Path parent = log.getParent();
+            if (Files.isDirectory(log)) {
+                throw new Refusal(new ConfigError(0, "", "Can't open the log file: Is a directory"));
+            } else if (parent == null || !Files.isDirectory(parent)) {
+                throw new Refusal(new ConfigError(0, "", "Can't open the log file: No such file or directory"));
+            } else if (!Files.isWritable(Files.exists(log) ? log : parent)) {
+                throw new Refusal(new ConfigError(0, "", "Can't open the log file: Permission denied"));
+            }
+        }
+        return config;
+    }
+
+    private static List<ConfigLines.Line> linesOf(String text, int firstNumber) throws Refusal {
+        try {
+            return ConfigLines.of(text, firstNumber);
+        } catch (UnreadableTextException unreadable) {
+            throw new Refusal(new ConfigError(0, "", "Can't read the configuration: " + unreadable.getMessage()));
+        }
+    }
+
+    private void readLines(List<ConfigLines.Line> lines) throws Refusal {
+        for (ConfigLines.Line line : lines) {
+            List<String> words = line.isDirective() ? Words.split(line.text()) : List.of();
+            if (words == null) {
+                throw new Refusal(
+                        new ConfigError(line.number(), line.text(), "Unbalanced quotes in configuration line"));
+            }
+            Optional<String> refused =
+                    words.isEmpty() ? Optional.empty() : applyLine(words, line.number(), line.text());
+            if (refused.isPresent()) {
+                throw new Refusal(new ConfigError(line.number(), line.text(), refused.get()));
+            }
+        }
+    }
+
+    private Optional<String> applyLine(List<String> words, int number, String line) throws Refusal {
+        String name = ByteText.lower(words.getFirst());
+        List<String> values = List.copyOf(words.subList(1, words.size()));
+        Directive directive = Directives.find(name);
+        // Of Vedette's own directives, only these apply to a sentinel.
+        boolean applies = name.equals("tls-library") || name.equals("voter-election-timeout");
+        if (directive != null && (!Directives.OWN.contains(name) || applies)) {
+            return applyDirective(directive, directive.split(values));
+        }
+        if (Directives.OBSOLETE.contains(name) && values.size() == 1) {
+            return Optional.empty();
+        }
+        switch (name) {
+            case "include" -> {
+                if (values.size() == 1) {
+                    include(values.getFirst());
+                    return Optional.empty();
+                }
+            }
+            case "rename-command" -> {
+                if (values.size() == 2) {
+                    renamedCommands.put(values.get(0).toLowerCase(Locale.ROOT), values.get(1));
+                    return Optional.empty();
+                }
+            }
+            case "user" -> {
+                if (!values.isEmpty()) {
+                    return addUser(values);
+                }
+            }
+            case "loadmodule" -> {
+                return Optional.of("Can't load module " + line + ": Redis modules are not supported");
+            }
+            case "sentinel" -> {
+                if (!values.isEmpty()) {
+                    queue(new SentinelLine(values, number, line, depth > 0));
+                }
+                return Optional.empty();
+            }
+            default -> {
+                if (name.contains(".") && values.isEmpty()) {
+                    return Optional.of("Module config specified without value");
+                }
+            }
+        }
+        return Optional.of("Bad directive or wrong number of arguments");
+    }
+
+    private Optional<String> applyDirective(Directive directive, List<String> given) {
+        List<String> values = given;
+        boolean isDir = directive.name().equals("dir");
+        if (directive.readLine(values, isDir ? directory : directive.defaultValue())
+                instanceof ParsedValue.Refused refused) {
+            return Optional.of(refused.reason());
+        }
+        if (isDir) {
+            directory = BytePath.resolve(directory, values.getFirst()).normalize();
+            values = List.of(BytePath.text(directory));
+        }
+        directives.put(directive.name(), values);
+        if (depth > 0) {
+            included.add(directive.name());
+        } else {
+            included.remove(directive.name());
+        }
+        return Optional.empty();
+    }
+
+    /** Records a user declaration. Duplicates are errors, except that the main file may override an included file. */
+    private Optional<String> addUser(List<String> words) {
+        String name = words.getFirst();
+        if ((depth > 0 ? includedUsers : ownUsers).putIfAbsent(name, words) != null) {
+            return Optional.of("Error in user declaration '" + name
+                    + "': Duplicate user found. A user can only be defined once in config files");
+        }
+        return Optional.empty();
+    }
+
+    private void include(String pattern) throws Refusal {
+        List<Path> files = PathGlob.isPattern(pattern)
+                ? PathGlob.files(directory, pattern)
+                : List.of(BytePath.resolve(directory, pattern));
+        if (depth >= INCLUDE_DEPTH_MAX) {
+            throw new Refusal(new ConfigError(0, "", "include directives nested too deeply"));
+        }
+        depth++;
+        for (Path file : files) {
+            try {
+                readLines(ConfigLines.read(file));
+            } catch (IOException unreadable) {
+                throw new Refusal(cannotOpen(file, unreadable));
+            }
+        }
+        depth--;
+    }
+
+    private static ConfigError cannotOpen(Path file, IOException why) {
+        String reason = Files.exists(file) ? String.valueOf(why.getMessage()) : "No such file or directory";
+        return new ConfigError(0, "", "Fatal error, can't open config file '" + BytePath.text(file) + "': " + reason);
+    }
+
+    private void queue(SentinelLine line) {
+        String option = ByteText.lower(line.words.getFirst());
+        if (option.equals("monitor")) {
+            monitors.add(line);
+        } else if (BEFORE_MASTERS.contains(option)) {
+            forAll.add(line);
+        } else {
+            forMasters.add(line);
+        }
+    }
+
+    private Optional<String> applySentinelLine(SentinelLine line) {
+        List<String> words = line.words;
+        lineIsIncluded = line.included;
+        String option = ByteText.lower(words.getFirst());
+        List<String> values = words.subList(1, words.size());
+        return switch (values.size()) {
+            case 1 -> applyGlobal(option, values.getFirst());
+            case 4 -> {
+                if (option.equals("monitor")) {
+                    yield monitor(values);
+                }
+                yield option.equals("known-sentinel") ? forMaster(option, values) : unrecognized();
+            }
+            case 2, 3 -> forMaster(option, values);
+            default -> unrecognized();
+        };
+    }
+
+    private static Optional<String> unrecognized() {
+        return Optional.of("Unrecognized sentinel configuration statement.");
+    }
+
+    private Optional<String> applyGlobal(String option, String value) {
+        switch (option) {
+            case "myid" -> {
+                if (value.length() != RUN_ID_LENGTH) {
+                    return Optional.of("Malformed Sentinel id in myid option.");
+                }
+                myId = value;
+            }
+            case "current-epoch" -> currentEpoch = Math.max(currentEpoch, leadingNumber(value));
+            case "announce-ip" -> announceIp = value;
+            case "announce-port" -> announcePort = (int) leadingNumber(value);
+            case "sentinel-user" -> sentinelUser = value.isEmpty() ? sentinelUser : value;
+            case "sentinel-pass" -> sentinelPass = value.isEmpty() ? sentinelPass : value;
+            case "deny-scripts-reconfig" -> {
+                if (!isYesOrNo(value)) {
+                    return Optional.of("Please specify yes or no for the deny-scripts-reconfig options.");
+                }
+                denyScriptsReconfig = value.equalsIgnoreCase("yes");
+            }
+            case "resolve-hostnames", "announce-hostnames" -> {
+                if (!isYesOrNo(value)) {
+                    return Optional.of("Please specify yes or no for the " + option + " option.");
+                }
+                if (option.equals("resolve-hostnames")) {
+                    resolveHostnames = value.equalsIgnoreCase("yes");
+                } else {
+                    announceHostnames = value.equalsIgnoreCase("yes");
+                }
+            }
+            default -> {
+                return unrecognized();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> monitor(List<String> values) {
+        String name = values.get(0);
+        int quorum = (int) leadingNumber(values.get(3));
+        if (quorum <= 0) {
+            return Optional.of("Quorum must be 1 or greater.");
+        }
+        long port = leadingNumber(values.get(2));
+        Optional<String> refused = refuseAddress(values.get(1), port);
+        if (refused.isPresent()) {
+            return refused;
+        }
+        @Nullable MasterDraft before = masters.get(name);
+        if (before != null && before.included == lineIsIncluded) {
+            return Optional.of("Duplicate master name.");
+        }
+        masters.put(name, new MasterDraft(name, new Address(values.get(1), (int) port), quorum, lineIsIncluded));
+        return Optional.empty();
+    }
+
+    private Optional<String> refuseAddress(String host, long port) {
+        if (port < 0 || port > 65535) {
+            return Optional.of("Invalid port number.");
+        }
+        if (!resolveHostnames && !NetUtil.isValidIpV4Address(host) && !NetUtil.isValidIpV6Address(host)) {
+            return Optional.of("Can't resolve instance hostname.");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> forMaster(String option, List<String> values) {
+        @Nullable MasterDraft master = masters.get(values.getFirst());
+        return switch (values.size()) {
+            case 2 -> master == null ? noSuchMaster(option) : master.apply(option, values.get(1));
+            case 3 ->
+                switch (option) {
+                    case "known-replica", "known-slave" ->
+                        master == null
+                                ? Optional.of(NO_SUCH_MASTER)
+                                : addReplica(master, values.get(1), leadingNumber(values.get(2)));
+                    // Ignore the old form without a run ID.
+                    case "known-sentinel" -> Optional.empty();
+                    case "rename-command" ->
+                        master == null ? Optional.of(NO_SUCH_MASTER) : master.rename(values.get(1), values.get(2));
+                    default -> unrecognized();
+                };
+            default ->
+                master == null
+                        ? Optional.of(NO_SUCH_MASTER)
+                        : addSentinel(master, values.get(1), leadingNumber(values.get(2)), values.get(3));
+        };
+    }
+
+    private static Optional<String> noSuchMaster(String option) {
+        return MasterDraft.OPTIONS.contains(option) ? Optional.of(NO_SUCH_MASTER) : unrecognized();
+    }
+
+    private Optional<String> addReplica(MasterDraft master, String host, long port) {
+        Optional<String> refused = refuseAddress(host, port);
+        if (refused.isPresent()) {
+            return refused;
+        }
+        Address address = new Address(host, (int) port);
+        if (master.isRepeated(address)) {
+            return Optional.of("Duplicate hostname and port for replica.");
+        }
+        master.replicas.remove(address);
+        master.replicas.add(address);
+        return Optional.empty();
+    }
+
+    private Optional<String> addSentinel(MasterDraft master, String host, long port, String runId) {
+        Optional<String> refused = refuseAddress(host, port);
+        if (refused.isPresent()) {
+            return refused;
+        }
+        if (master.isRepeated(runId)) {
+            return Optional.of("Duplicate runid for sentinel.");
+        }
+        master.sentinels.removeIf(known -> known.runId().equals(runId));
+        master.sentinels.add(new KnownSentinel(new Address(host, (int) port), runId));
+        return Optional.empty();
+    }
+
+    private static boolean isYesOrNo(String value) {
+        return value.equalsIgnoreCase("yes") || value.equalsIgnoreCase("no");
+    }
+
+    /** Parses a leading integer like C's atoi: returns 0 if there are no digits. Saturates on overflow. */
+    private static long leadingNumber(String text) {
+        String number = text.strip();
+        boolean negative = number.startsWith("-");
+        long value = 0;
+        for (int i = negative || number.startsWith("+") ? 1 : 0; i < number.length(); i++) {
+            int digit = Character.digit(number.charAt(i), 10);
+            if (digit < 0) {
+                break;
+            }
+            value = value > (Long.MAX_VALUE - 9) / 10 ? Long.MAX_VALUE : value * 10 + digit;
+        }
+        return negative ? -value : value;
+    }
+
+    /** Collects one master's options during parsing. */
+    private final class MasterDraft {
+
+        static final Set<String> OPTIONS = Set.of(
+                "down-after-milliseconds",
+                "failover-timeout",
+                "parallel-syncs",
+                "notification-script",
+                "client-reconfig-script",
+                "auth-pass",
+                "auth-user",
+                "config-epoch",
+                "leader-epoch",
+                "master-reboot-down-after-period",
+                "primary-reboot-down-after-period",
+                "down-after-hint-milliseconds",
+                "failover-emptied-master");
+
+        private final String name;
+        private final Address address;
+        private final int quorum;
+        private final boolean included;
+        private final Set<Object> seenInIncluded = new HashSet<>();
+        private final Set<Object> seenInMainFile = new HashSet<>();
+        private long downAfterMillis = SentinelSettings.DEFAULT_DOWN_AFTER_MILLIS;
+        private long failoverTimeoutMillis = SentinelSettings.DEFAULT_FAILOVER_TIMEOUT_MILLIS;
+        private int parallelSyncs = SentinelSettings.DEFAULT_PARALLEL_SYNCS;
+        private @Nullable String notificationScript;
+        private @Nullable String clientReconfigScript;
+        private @Nullable String authUser;
+        private @Nullable String authPass;
+        private long rebootDownAfterMillis;
+        private long hintMillis;
+        private boolean failoverEmptied = true;
+        private long configEpoch;
+        private long leaderEpoch;
+        private final List<Address> replicas = new ArrayList<>();
+        private final List<KnownSentinel> sentinels = new ArrayList<>();
+        private final Map<String, String> renames = new LinkedHashMap<>();
+
+        MasterDraft(String name, Address address, int quorum, boolean included) {
+            this.name = name;
+            this.address = address;
+            this.quorum = quorum;
+            this.included = included;
+        }
+
+        Optional<String> apply(String option, String value) {
+            switch (option) {
+                case "down-after-milliseconds" -> {
+                    downAfterMillis = leadingNumber(value);
+                    return positive(downAfterMillis);
+                }
+                case "failover-timeout" -> {
+                    failoverTimeoutMillis = leadingNumber(value);
+                    return positive(failoverTimeoutMillis);
+                }
+                case "master-reboot-down-after-period", "primary-reboot-down-after-period" -> {
+                    rebootDownAfterMillis = leadingNumber(value);
+                    return rebootDownAfterMillis < 0 ? Optional.of("negative time parameter.") : Optional.empty();
+                }
+                case "down-after-hint-milliseconds" -> {
+                    hintMillis = leadingNumber(value);
+                    return hintMillis < 0 ? Optional.of("negative time parameter.") : Optional.empty();
+                }
+                case "failover-emptied-master" -> {
+                    failoverEmptied = value.equalsIgnoreCase("yes");
+                    return isYesOrNo(value) ? Optional.empty() : Optional.of("argument must be 'yes' or 'no'");
+                }
+                case "parallel-syncs" -> parallelSyncs = (int) leadingNumber(value);
+                case "notification-script" -> {
+                    notificationScript = value;
+                    return isExecutable(value)
+                            ? Optional.empty()
+                            : Optional.of("Notification script seems non existing or non executable.");
+                }
+                case "client-reconfig-script" -> {
+                    clientReconfigScript = value;
+                    return isExecutable(value)
+                            ? Optional.empty()
+                            : Optional.of("Client reconfiguration script seems non existing or non executable.");
+                }
+                case "auth-pass" -> authPass = value;
+                case "auth-user" -> authUser = value;
+                case "config-epoch" -> {
+                    configEpoch = leadingNumber(value);
+                    currentEpoch = Math.max(currentEpoch, configEpoch);
+                }
+                case "leader-epoch" -> leaderEpoch = leadingNumber(value);
+                default -> {
+                    return unrecognized();
+                }
+            }
+            return Optional.empty();
+        }
+
+        private static Optional<String> positive(long millis) {
+            return millis <= 0 ? Optional.of("negative or zero time parameter.") : Optional.empty();
+        }
+
+        private boolean isExecutable(String path) {
+            return Files.isExecutable(BytePath.resolve(directory, path));
+        }
+
+        Optional<String> rename(String from, String to) {
+            if (isRepeated(List.of(ByteText.lower(from)))) {
+                return Optional.of("Same command renamed multiple times with rename-command.");
+            }
+            renames.put(ByteText.lower(from), to);
+            return Optional.empty();
+        }
+
+        /**
+         * Records an entry and returns true if it is a duplicate. The main file and the included files are tracked
+         * separately, so an entry may appear in both.
+         */
+        private boolean isRepeated(Object entry) {
+            return !(lineIsIncluded ? seenInIncluded : seenInMainFile).add(entry);
+        }
+
+        SentinelSettings.Master finish() {
+            return new SentinelSettings.Master(
+                    name,
+                    address.host(),
+                    address.port(),
+                    quorum,
+                    downAfterMillis,
+                    failoverTimeoutMillis,
+                    parallelSyncs,
+                    notificationScript,
+                    clientReconfigScript,
+                    authUser,
+                    authPass,
+                    rebootDownAfterMillis,
+                    hintMillis,
+                    failoverEmptied,
+                    configEpoch,
+                    leaderEpoch,
+                    replicas,
+                    sentinels,
+                    renames);
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package dev.vedette.store.command;
+
+import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
+import dev.vedette.syntax.Glob;
+import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cursor parsing, option parsing and reply framing shared by SCAN, SSCAN, HSCAN and ZSCAN.
+ *
+ * <pre>
+ *   long cursor = ScanOptions.cursorArg(call, 2);
+ *   if (call.failed()) return;
+ *   SetValue set = call.read(1, SetValue.class);
+ *   if (call.failed()) return;
+ *   if (set == null) { ScanOptions.replyEmpty(call); return; }     // the options are not validated
+ *   ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.SET);
+ *   if (options == null) return;
+ *   int mark = ScanOptions.open(call);
+ *   ... write and count the elements that pass options.matches
+ *   ScanOptions.close(call, mark, nextCursor, replies);
+ * </pre>
+ */
+@ApiStatus.Internal
+public final class ScanOptions {
+
+    private static final String INVALID_CURSOR = "ERR invalid cursor";
+    private static final long COUNT_DEFAULT = 10;
+
+    /** The kind of collection that is scanned, which determines the options beyond MATCH and COUNT. */
+    public enum Target {
+        KEYS,
+        SET,
+        HASH,
+        SORTED_SET
+    }
+
+    private boolean namesOnly;
+    private long count = COUNT_DEFAULT;
+    private byte @Nullable [] pattern;
+    private @Nullable String type;
+
+    private ScanOptions() {}
+
+    /** Parses a cursor, an unsigned 64-bit number. Replies with an error if it is invalid. */
+    public static long cursorArg(Call call, int arg) {
+        Args args = call.args();
+        byte[] array = args.array(arg);
+        int at = args.offset(arg);
+        int end = at + args.length(arg);
+        boolean negative = at < end && array[at] == '-';
+        if (negative || at < end && array[at] == '+') {
+            at++;
+        }
+        // An empty cursor means 0, but a sign without digits is invalid.
+        if (at == end && args.length(arg) > 0) {
+            call.fail(INVALID_CURSOR);
+            return 0;
+        }
+        long cursor = 0;
+        for (; at < end; at++) {
+            int digit = array[at] - '0';
+            if (digit < 0 || digit > 9 || overflows(cursor, digit)) {
+                call.fail(INVALID_CURSOR);
+                return 0;
+            }
+            cursor = cursor * 10 + digit;
+        }
+        return negative ? -cursor : cursor;
+    }
+
+    private static boolean overflows(long cursor, int digit) {
+        long limit = Long.divideUnsigned(-1, 10);
+        int compared = Long.compareUnsigned(cursor, limit);
+        return compared > 0 || compared == 0 && digit > Long.remainderUnsigned(-1, 10);
+    }
+
+    /** Parses the options starting at {@code firstArg}. Replies with an error and returns null if they are invalid. */
+    public static @Nullable ScanOptions parse(Call call, int firstArg, Target target) {
+        ScanOptions options = new ScanOptions();
+        Args args = call.args();
+        for (int i = firstArg; i < args.count(); i++) {
+            if (args.is(i, "novalues")) {
+                options.namesOnly(call, target == Target.HASH, "ERR NOVALUES option can only be used in HSCAN");
+            } else if (args.is(i, "noscores")) {
+                options.namesOnly(call, target == Target.SORTED_SET, "ERR NOSCORES option can only be used in ZSCAN");
+            } else if (i + 1 == args.count()) {
+                call.fail(Errors.SYNTAX);
+            } else if (args.is(i, "count")) {
+                options.count = call.integerArg(++i);
+                if (!call.failed() && options.count < 1) {
+                    call.fail(Errors.SYNTAX);
+                }
+            } else if (args.is(i, "match")) {
+                options.pattern = args.bytes(++i);
+            } else if (target == Target.KEYS && args.is(i, "type")) {
+                options.type = args.text(++i);
+            } else {
+                call.fail(Errors.SYNTAX);
+            }
+            if (call.failed()) {
+                return null;
+            }
+        }
+        if (options.pattern != null && Arrays.equals(options.pattern, new byte[] {'*'})) {
+            options.pattern = null;
+        }
+        return options;
+    }
+
+    private void namesOnly(Call call, boolean allowed, String error) {
+        namesOnly = allowed;
+        if (!allowed) {
+            call.fail(error);
+        }
+    }
+
+    /** Returns false if NOVALUES or NOSCORES was given. */
+    public boolean withValues() {
+        return !namesOnly;
+    }
+
+    /** Returns the COUNT hint: the approximate number of elements to visit per call. */
+    public long count() {
+        return count;
+    }
+
+    /** Returns true if a member, field or key matches the MATCH pattern, or if there is no pattern. */
+    public boolean matches(byte[] array, int offset, int length) {
+        byte[] glob = pattern;
+        return glob == null || Glob.matches(glob, array, offset, length, false);
+    }
+
+    /** Returns the value of the TYPE option, or null. */
+    public @Nullable String type() {
+        return type;
+    }
+
+    // ------------------------------------------------------------------ the reply
+
+    /** Writes the complete reply for a missing key. */
+    public static void replyEmpty(Call call) {
+        close(call, open(call), 0, 0);
+    }
+
+    /** Starts a reply whose next cursor is not yet known. Returns the mark to pass to {@link #close}. */
+    public static int open(Call call) {
+        return call.out().open();
+    }
+
+    /** Finishes the reply started at {@code mark} by inserting the cursor and the element count before the elements. */
+    public static void close(Call call, int mark, long nextCursor, int replies) {
+        call.out().closeArray(mark, replies);
+        byte[] cursor = Long.toUnsignedString(nextCursor).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
+        call.out().insertBulk(mark, cursor);
+        call.out().closeArray(mark, 2);
+    }
+}

@@ -1,0 +1,271 @@
+package dev.vedette.store.command.feed;
+
+import dev.vedette.commands.Args;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.SessionTransport;
+import io.vertx.core.buffer.Buffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a trusted command stream, from the master or an AOF, without ACL or state checks. Thread: the store's event
+ * loop.
+ *
+ * <p>A command's bytes count as applied once it has run, and a transaction's bytes only at its EXEC. A stream that ends
+ * inside a transaction therefore leaves no partial effects.
+ */
+public abstract class CommandFeed implements SessionTransport {
+
+    private static final byte[] NONE = new byte[0];
+    /** An empty buffer larger than this is released. */
+    private static final int KEPT_BYTES_MAX = 1 << 20;
+
+    private final Keyspace keyspace;
+    private final Dispatcher dispatcher;
+    private final RequestParser parser;
+    private final Lookahead ahead = new Lookahead();
+
+    /** Input that has not been applied yet. The bytes before {@link #parsed} have been parsed. */
+    private byte[] pending = NONE;
+
+    private int length;
+    private int parsed;
+    /** While commands are running, the offset up to which {@link #pending} has been applied. */
+    private int ranUpTo;
+    /** The last parsed command if it was postponed, for example by CLIENT PAUSE; otherwise null. */
+    private @Nullable Args paused;
+
+    /** The error count up to which errors have been passed to {@link #tolerates}. */
+    private long judgedErrors;
+    /** The first error that was not tolerated. */
+    private @Nullable FailedCommand fatal;
+
+    /** Imposes no practical size limit, because the stream's writer has already validated its commands. */
+    public record Limits(boolean isFile) implements RequestParser.Limits {
+        @Override
+        public long bulkBytesMax() {
+            return Integer.MAX_VALUE - 64;
+        }
+
+        @Override
+        public boolean isUnauthenticated() {
+            return false;
+        }
+    }
+
+    public CommandFeed(Keyspace keyspace, Dispatcher dispatcher, boolean isFile) {
+        this.keyspace = keyspace;
+        this.dispatcher = dispatcher;
+        this.parser = new RequestParser(new Limits(isFile));
+    }
+
+    public final Dispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    /** Returns the session that the commands run in. */
+    public abstract Session session();
+
+    /** Called with a byte range that has been applied: a command, a transaction or ignorable input. */
+    protected abstract void ran(byte[] bytes, int from, int to);
+
+    /**
+     * Zero-copy alternative to {@link #ran} for the first {@code count} bytes. Returns true if it took ownership of the
+     * array.
+     */
+    protected boolean takesOver(byte[] bytes, int count) {
+        return false;
+    }
+
+    /** Returns the error with which the feed stops before this command, or null to run it. */
+    protected @Nullable String refusal(Args args) {
+        return null;
+    }
+
+    /** Called on a protocol error. */
+    protected abstract void broken(String error);
+
+    /** Called for every error reply. Returns whether the feed may continue after it. */
+    protected abstract boolean tolerates(FailedCommand failure);
+
+    /** The feed has stopped at this command, which does not count as executed. */
+    protected abstract void rejected(FailedCommand failure);
+
+    /** Buffers input without running it. */
+    public final void add(Buffer bytes) {
+        int more = bytes.length();
+        makeRoom(more);
+        bytes.getBytes(0, more, pending, length);
+        length += more;
+    }
+
+    /** Buffers input without running it. */
+    public final void add(byte[] bytes, int count) {
+        makeRoom(count);
+        System.arraycopy(bytes, 0, pending, length, count);
+        length += count;
+    }
+
+    private void makeRoom(int more) {
+        if (pending.length - length < more) {
+            // Grow geometrically or straight to the expected size, because a 512 MB command arrives in thousands of
+            // reads.
+            long wanted = Math.max(Math.addExact(length, more) + parser.missingBytes(), pending.length * 3L / 2);
+            pending = Arrays.copyOf(pending, (int) Math.min(wanted, Integer.MAX_VALUE - 16));
+        }
+    }
+
+    /** Runs the buffered commands until one is postponed. Returns false on a protocol error or a fatal command error. */
+    public final boolean run() {
+        ranUpTo = 0;
+        try {
+            if (runPaused() && !runParsed()) {
+                return false;
+            }
+            FailedCommand failure = fatal;
+            if (failure != null) {
+                fatal = null;
+                rejected(failure);
+                return false;
+            }
+        } finally {
+            ahead.clear(NONE);
+        }
+        if (ranUpTo > 0) {
+            length -= ranUpTo;
+            parsed -= ranUpTo;
+            System.arraycopy(pending, ranUpTo, pending, 0, length);
+        }
+        if (length == 0 && pending.length > KEPT_BYTES_MAX) {
+            pending = NONE;
+        }
+        return true;
+    }
+
+    /** Returns whether a command is postponed, for example behind a busy script, which holds up all later ones. */
+    public final boolean isHeldUp() {
+        return paused != null;
+    }
+
+    /** Returns the bytes received but not yet applied. */
+    protected final int waitingBytes() {
+        return length;
+    }
+
+    /** Retries the postponed command, if any. Returns false if it is still postponed. */
+    private boolean runPaused() {
+        Args waiting = paused;
+        if (waiting != null) {
+            if (!run(waiting)) {
+                return false;
+            }
+            paused = null;
+            passOn();
+        }
+        return true;
+    }
+
+    private boolean runParsed() {
+        while (true) {
+            if (!ahead.next()) {
+                RequestParser.Found found = ahead.fill(parser, pending, parsed, length);
+                if (found == RequestParser.Found.BROKEN) {
+                    broken(parser.error());
+                    return false;
+                }
+                if (found != RequestParser.Found.COMMAND) {
+                    parsed = parser.next();
+                    if (found == RequestParser.Found.MORE) {
+                        return true;
+                    }
+                    passOn();
+                    continue;
+                }
+                ahead.prefetch(keyspace.database(session().database));
+                ahead.next();
+            }
+            parsed = ahead.end();
+            if (!run(ahead.args())) {
+                paused = fatal == null ? ahead.args().copy() : null;
+                return true;
+            }
+            passOn();
+        }
+    }
+
+    /** Reports the applied bytes, except inside a transaction, which is reported as a whole after EXEC. */
+    private void passOn() {
+        if (session().inTransaction()) {
+            return;
+        }
+        if (ranUpTo == 0 && parsed == length && takesOver(pending, length)) {
+            pending = NONE;
+            length = 0;
+            parsed = 0;
+        } else {
+            ran(pending, ranUpTo, parsed);
+            ranUpTo = parsed;
+        }
+    }
+
+    /** Executes a command. Returns false if it has to wait, or if it failed with a fatal error. */
+    private boolean run(Args args) {
+        String refusal = refusal(args);
+        if (refusal != null) {
+            fatal = FailedCommand.of(args, refusal);
+            return false;
+        }
+        judgedErrors = session().replies().errors();
+        if (!dispatcher.dispatch(session(), args, null, 0, 0)) {
+            return false;
+        }
+        checkReply(args);
+        session().replies().clear();
+        return fatal == null;
+    }
+
+    @Override
+    public final void checkReply(Args args) {
+        if (session().replies().errors() != judgedErrors) {
+            judgedErrors = session().replies().errors();
+            FailedCommand failure = FailedCommand.of(args, session().replies().lastError());
+            if (!tolerates(failure) && fatal == null) {
+                fatal = failure;
+            }
+        }
+    }
+
+    /** Discards all input that has not been applied, including an open transaction. */
+    public final void forget() {
+        parser.reset();
+        paused = null;
+        session().postponed = false;
+        length = 0;
+        parsed = 0;
+        if (session().inTransaction()) {
+            dispatcher.discard(session());
+        }
+    }
+
+    // ------------------------------------------------------------------ Connection methods
+
+    @Override
+    public final void flushSoon() {}
+
+    @Override
+    public final void closeAfterFlush() {
+        closeNow();
+    }
+
+    @Override
+    public final long pendingOutputBytes() {
+        return 0;
+    }
+
+    @Override
+    public final long pendingInputBytes() {
+        return length - parsed + parser.heldBytes();
+    }
+}

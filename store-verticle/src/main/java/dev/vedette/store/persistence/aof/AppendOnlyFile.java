@@ -1,0 +1,389 @@
+package dev.vedette.store.persistence.aof;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.vedette.file.FileErrors;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
+import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.disk.AppendOnlyState;
+import dev.vedette.store.state.disk.AppendOnlyState.Phase;
+import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.disk.StreamMark;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The AOF's state machine. {@link AofAppender} writes the changes, and {@link AofRewriter} the base files.
+ *
+ * <pre>
+ *   OFF        --appendonly yes--> NEEDS_BASE         changes go to a detached incremental file
+ *   NEEDS_BASE --base installed--> ON                 the files replay up to the last change
+ *   ON         --changes lost-->   NEEDS_BASE         writes are refused until the base is installed
+ *   ON, NEEDS_BASE --full sync starts--> SUSPENDED    the files keep the old dataset
+ *   SUSPENDED  --dataset loaded--> NEEDS_BASE
+ *   any        --appendonly no-->  OFF                the files stay
+ * </pre>
+ *
+ * <p>Runs on the event loop and blocks only in {@link #finish}.
+ */
+public final class AppendOnlyFile implements ChangeStream.Recorder {
+
+    /** The result of BGREWRITEAOF. */
+    public enum Began {
+        /** The rewrite starts in the next event-loop iteration. */
+        STARTED,
+        /** The rewrite starts after the current snapshot or transaction. */
+        SCHEDULED,
+        /** A rewrite is already in progress. */
+        ALREADY
+    }
+
+    /** Records events for the LATENCY command. */
+    @FunctionalInterface
+    public interface Latency {
+        void add(String event, long millis);
+    }
+
+    private static final long RETRY_MILLIS = 1000;
+    private static final long RETRY_MILLIS_MAX = 16_000;
+
+    private final ServerConfig config;
+    private final PersistenceState persistence;
+    private final AppendOnlyState status;
+    private final ChangeStream changes;
+    private final ReplicationState replication;
+    private final SnapshotEnvironment environment;
+    private final Runnable flushChanges;
+    private final AofRewritePolicy rewritePolicy;
+    private final AofAppender appender;
+    private final AofRewriter rewriter;
+    private final System.Logger log;
+
+    private long retryAtMillis;
+
+    /** Receives the outcome of start-up; null afterwards. */
+    private @Nullable Consumer<@Nullable String> onStarted;
+    /** True while a restart would load the current dataset even without a new base. */
+    private boolean unchangedSinceStart;
+
+    /**
+     * @param betweenCommands runs a task on the event loop while no command or script is executing
+     * @param flushChanges passes all pending changes to the stream's readers, including this one
+     */
+    public AppendOnlyFile(
+            Keyspace keyspace,
+            ServerConfig config,
+            PersistenceState persistence,
+            AppendOnlyState status,
+            ChangeStream changes,
+            ReplicationState replication,
+            SnapshotEnvironment environment,
+            Executor betweenCommands,
+            Runnable flushChanges,
+            Latency latency) {
+        this.config = config;
+        this.persistence = persistence;
+        this.status = status;
+        this.changes = changes;
+        this.replication = replication;
+        this.environment = environment;
+        this.flushChanges = flushChanges;
+        this.log = environment.log();
+        this.appender = new AofAppender(
+                config,
+                status,
+                changes,
+                new HistoryTracker(replication, changes),
+                environment,
+                flushChanges,
+                latency,
+                this::changesLost);
+        this.rewriter = new AofRewriter(
+                keyspace,
+                config,
+                persistence,
+                status,
+                changes,
+                replication,
+                environment,
+                betweenCommands,
+                flushChanges,
+                appender,
+                this::turnOn,
+                this::baseFailed);
+        this.rewritePolicy = new AofRewritePolicy(status, config, environment.log());
+    }
+
+    /** Subscribes to CONFIG SET. */
+    public void followSettings() {
+        config.onChange(
+                changed -> {
+                    setEnabled(changed.getBool("appendonly"));
+                    return null;
+                },
+                "appendonly");
+        config.onChange(
+                changed -> {
+                    appender.applySettings();
+                    return null;
+                },
+                "appendfsync",
+                "no-appendfsync-on-rewrite",
+                "aof-timestamp-enabled",
+                "aof-disable-auto-gc");
+    }
+
+    @Override
+    public void record(byte[] bytes, int length, int streamBytes) {
+        appender.record(bytes, length, streamBytes);
+    }
+
+    private long now() {
+        return environment.wallMillis().getAsLong();
+    }
+
+    // ------------------------------------------------------------------ start-up and shutdown
+
+    /**
+     * Continues the AOF that the dataset was loaded from.
+     *
+     * @param verbatimBytes how many bytes at the end of the last file are known to equal the replication stream
+     * @param started receives null when the server may serve, or the reason why it must exit
+     */
+    public void resume(StoredFiles loaded, long verbatimBytes, Consumer<@Nullable String> started) {
+        enable(Phase.SUSPENDED);
+        onStarted = started;
+        unchangedSinceStart = true;
+        appender.writer()
+                .resume(
+                        loaded.checksums(),
+                        appender.submitHistory(),
+                        StreamMark.endOf(changes),
+                        verbatimBytes,
+                        failure -> {
+                            if (status.phase != Phase.SUSPENDED) {
+                                endStartUp(null); // CONFIG SET appendonly is allowed during the load
+                            } else if (failure == null) {
+                                status.currentBytes = loaded.allBytes();
+                                status.rewrittenBytes = loaded.baseBytes();
+                                status.rewriteScheduled = loaded.needsRewrite();
+                                appender.startAppending();
+                                appender.deleteReplaced();
+                                turnOn();
+                            } else {
+                                status.phase = Phase.NEEDS_BASE;
+                                baseFailed(failure);
+                            }
+                        });
+    }
+
+    /**
+     * Creates the first AOF from the dataset in memory.
+     *
+     * @param started receives null when the server may serve, or the reason why it must exit
+     */
+    public void create(Consumer<@Nullable String> started) {
+        flushChanges.run();
+        enable(Phase.NEEDS_BASE);
+        onStarted = started;
+        unchangedSinceStart = true;
+        rewriter.cancel();
+        rewriter.startSoon();
+    }
+
+    /** Returns true until the server has opened or created its AOF. */
+    public boolean isStarting() {
+        return onStarted != null;
+    }
+
+    private void endStartUp(@Nullable String fatalError) {
+        Consumer<@Nullable String> started = onStarted;
+        onStarted = null;
+        if (started != null) {
+            started.accept(fatalError);
+        }
+    }
+
+    private void enable(Phase first) {
+        status.enabled = true;
+        status.phase = first;
+        if (!changes.isOpen()) {
+            changes.open(changes.offset());
+        }
+    }
+
+    private void turnOn() {
+        status.phase = Phase.ON;
+        appender.setBaseError(null);
+        status.progress.start();
+        appender.writer().syncNow();
+        endStartUp(null);
+    }
+
+    /** Turns the AOF off and ends its writer, because the server stops without a shutdown. Does not block. */
+    public void abandon() {
+        setEnabled(false);
+    }
+
+    private void setEnabled(boolean enabled) {
+        if (enabled == status.enabled) {
+            return;
+        }
+        flushChanges.run();
+        rewriter.cancel();
+        if (!enabled) {
+            disable();
+            return;
+        }
+        enable(Phase.NEEDS_BASE);
+        status.rewriteScheduled = true;
+        if (persistence.bgsaveInProgress) {
+            log.log(
+                    WARNING,
+                    "AOF was enabled but there is already another background operation. An AOF background was"
+                            + " scheduled to start when possible.");
+        } else if (status.inTransaction) {
+            log.log(
+                    WARNING,
+                    "AOF was enabled during a transaction. An AOF background was scheduled to start when possible.");
+        } else if (!persistence.loading) {
+            rewriter.startSoon();
+        }
+    }
+
+    private void disable() {
+        status.phase = Phase.OFF;
+        unchangedSinceStart = false;
+        status.enabled = false;
+        status.rewriteScheduled = false;
+        status.progress.stop();
+        appender.close();
+        appender.setBaseError(null);
+        if (!replication.streamKept) {
+            changes.close();
+        }
+        endStartUp(null);
+    }
+
+    /** Stops writing because a full sync is about to replace the dataset. The files keep the old dataset. */
+    public void suspend() {
+        if (status.phase != Phase.OFF) {
+            flushChanges.run();
+            rewriter.cancel();
+            status.phase = Phase.SUSPENDED;
+            status.progress.stop();
+            appender.closeIncrement();
+        }
+    }
+
+    /** Starts a new base, because a full sync has replaced the dataset or was abandoned. */
+    public void datasetReplaced() {
+        if (status.phase == Phase.SUSPENDED && !isStarting()) {
+            status.phase = Phase.NEEDS_BASE;
+            unchangedSinceStart = false;
+            retryAtMillis = 0;
+            status.rewriteScheduled = true; // stays set while a cancelled rewrite is still ending
+            rewriter.startSoon();
+        }
+    }
+
+    /**
+     * Fsyncs and closes the AOF before the process exits. Blocks.
+     *
+     * @return false if the AOF has no base yet, so that exiting would lose data
+     */
+    public boolean finish() {
+        flushChanges.run();
+        rewriter.cancel();
+        if (status.phase == Phase.NEEDS_BASE && !(unchangedSinceStart && persistence.dirty == 0)) {
+            log.log(WARNING, "Writing initial AOF, can't exit");
+            return false;
+        }
+        return appender.finish();
+    }
+
+    private void changesLost(String reason) {
+        if (status.phase == Phase.ON) {
+            log.log(WARNING, "The AOF is incomplete (" + reason + "). Writes are refused until a rewrite succeeds.");
+            appender.setBaseError(reason);
+            status.phase = Phase.NEEDS_BASE;
+            unchangedSinceStart = false;
+            retryAtMillis = 0;
+            status.progress.markBroken();
+            rewriter.cancel();
+        }
+    }
+
+    // ------------------------------------------------------------------ rewrites
+
+    /** Handles BGREWRITEAOF. */
+    public Began rewrite() {
+        status.consecutiveFailures = 0;
+        if (status.rewriteInProgress) {
+            return Began.ALREADY;
+        }
+        if (persistence.bgsaveInProgress || status.inTransaction || status.phase == Phase.SUSPENDED) {
+            status.rewriteScheduled = true;
+            return Began.SCHEDULED;
+        }
+        rewriter.startSoon();
+        return Began.STARTED;
+    }
+
+    /** Refuses writes and schedules a retry. At start-up, a misconfigured directory is fatal but a full disk is not. */
+    private void baseFailed(IOException failure) {
+        String reason = FileErrors.describe(failure);
+        appender.setBaseError(reason);
+        retryAtMillis = now() + Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS << Math.min(6, status.consecutiveFailures));
+        if (isStarting()
+                && (failure instanceof AccessDeniedException || failure instanceof FileAlreadyExistsException)) {
+            endStartUp("Can't open the append-only file " + reason);
+        } else {
+            log.log(
+                    WARNING,
+                    "The AOF cannot be written (" + reason + "). Writes are refused until a rewrite succeeds.");
+            endStartUp(null);
+        }
+    }
+
+    // ------------------------------------------------------------------ periodic work
+
+    /** Must be called about ten times a second, between commands. */
+    public void tick() {
+        appender.tick();
+        if (!replication.isReplica() && !persistence.isLoading()) {
+            datasetReplaced(); // in case a promotion has interrupted a full sync
+        }
+        if (status.rewriteInProgress
+                || persistence.bgsaveInProgress
+                || persistence.isLoading()
+                || status.phase == Phase.SUSPENDED) {
+            return;
+        }
+        if (status.rewriteScheduled
+                || status.phase == Phase.NEEDS_BASE && now() >= retryAtMillis
+                || status.phase == Phase.ON && status.writeError == null && rewritePolicy.isDue(now())) {
+            rewriter.startSoon();
+        }
+    }
+
+    // ------------------------------------------------------------------ DEBUG
+
+    /** Runs {@code done} on the event loop once all changes so far are written and fsynced. */
+    public void flush(Runnable done) {
+        flushChanges.run();
+        appender.flush(done);
+    }
+
+    /** Delays each write by the given time (DEBUG AOF-FLUSH-SLEEP). */
+    public void delayWrites(long micros) {
+        appender.writer().delayMicros = micros;
+    }
+}

@@ -1,0 +1,156 @@
+package dev.vedette.store.persistence.aof;
+
+import dev.vedette.file.FileErrors;
+import dev.vedette.file.Fsync;
+import dev.vedette.store.platform.thread.Scheduling;
+import dev.vedette.syntax.BytePath;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.Set;
+
+/** A {@link AofDisk} backed by a real directory. Every exception names the affected path. */
+final class DirectoryDisk implements AofDisk {
+
+    private final Path directory;
+
+    DirectoryDisk(Path directory) {
+        this.directory = directory;
+    }
+
+    Path path(String name) {
+        return BytePath.resolve(directory, name);
+    }
+
+    @Override
+    public void createDirectory() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+        }
+    }
+
+    @Override
+    public boolean has(String name) {
+        return !Files.notExists(path(name)); // an inaccessible file must cause an error, not count as missing
+    }
+
+    @Override
+    public long size(String name) throws IOException {
+        return Files.size(path(name));
+    }
+
+    /** Combines the inode number with the creation time, because file systems reuse inode numbers. */
+    @Override
+    public String fileId(String name) throws IOException {
+        FileTime created = (FileTime) Files.getAttribute(path(name), "creationTime");
+        return Files.getAttribute(path(name), "unix:ino") + "-" + created.toMillis();
+    }
+
+    @Override
+    public byte[] read(String name) throws IOException {
+        return Files.readAllBytes(path(name));
+    }
+
+    @Override
+    public File open(String name, boolean empty) throws IOException {
+        Set<OpenOption> options = empty
+                ? Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)
+                : Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel = FileChannel.open(path(name), options);
+        channel.position(channel.size());
+        return new OpenFile(path(name), channel);
+    }
+
+    private record OpenFile(Path path, FileChannel channel) implements File {
+        @Override
+        public void append(ByteBuffer bytes) throws IOException {
+            try {
+                while (bytes.hasRemaining()) {
+                    channel.write(bytes);
+                }
+            } catch (IOException e) {
+                throw FileErrors.at(path, e);
+            }
+        }
+
+        @Override
+        public void overwrite(ByteBuffer bytes) throws IOException {
+            try {
+                for (long position = 0; bytes.hasRemaining(); ) {
+                    position += channel.write(bytes, position);
+                }
+            } catch (IOException e) {
+                throw FileErrors.at(path, e);
+            }
+        }
+
+        @Override
+        public void truncate(long length) throws IOException {
+            try {
+                channel.truncate(length).position(length);
+            } catch (IOException e) {
+                throw FileErrors.at(path, e);
+            }
+        }
+
+        @Override
+        public void force() throws IOException {
+            try {
+                channel.force(false);
+            } catch (IOException e) {
+                throw FileErrors.at(path, e);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            channel.close();
+        }
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Freeing a large file's blocks takes tenths of a second and happens at the last close, so another thread closes it. */
+    @Override
+    public void delete(String name) throws IOException {
+        FileChannel held;
+        try {
+            held = FileChannel.open(path(name), StandardOpenOption.READ);
+        } catch (IOException missingOrUnreadable) {
+            Files.deleteIfExists(path(name));
+            return;
+        }
+        try {
+            Files.deleteIfExists(path(name));
+        } finally {
+            Thread.ofPlatform().daemon().name("vedette-unlink").start(() -> close(held));
+        }
+    }
+
+    private static void close(FileChannel deleted) {
+        Scheduling.yieldToOthers();
+        try {
+            deleted.close();
+        } catch (IOException ignored) {
+            // Nothing was written, and the file descriptor is released in any case.
+        }
+    }
+
+    @Override
+    public void forceDirectory() throws IOException {
+        try {
+            Fsync.path(directory);
+        } catch (IOException e) {
+            throw FileErrors.at(directory, e);
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package dev.vedette.store.persistence.snapshot;
+
+import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.type.DataTypes;
+import dev.vedette.store.type.spi.CommandWriter;
+import dev.vedette.syntax.Decimals;
+import dev.vedette.wire.rdb.RdbSink;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Writes a dataset as RESP commands, for an AOF base with {@code aof-use-rdb-preamble no}. A value that its type does not rewrite is
+ * written as RESTORE.
+ */
+final class DataSetCommands implements DataSetWriter, CommandWriter {
+
+    private static final int BUFFER_BYTES = 64 * 1024;
+    /** Elements per command. */
+    private static final int TOGETHER = 64;
+
+    private static final byte[] LINE_END = {'\r', '\n'};
+
+    private final DumpStyle style;
+    private final RdbSink out;
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private int length;
+
+    // The collection being written.
+    private byte[] command = {};
+    private byte[] key = {};
+    private int argumentsEach;
+    private long left;
+    private int inCommand;
+
+    DataSetCommands(DumpStyle style, RdbSink out) {
+        this.style = style;
+        this.out = out;
+    }
+
+    @Override
+    public void begin() throws IOException {
+        if (style.stamped()) {
+            raw(ascii("#TS:" + style.nowMillis() / 1000 + "\r\n"));
+        }
+        for (byte[] library : style.functions()) {
+            command(ascii("FUNCTION"), ascii("LOAD"), library);
+        }
+    }
+
+    @Override
+    public void selectDb(int database) throws IOException {
+        command(ascii("SELECT"), Decimals.bytes(database));
+    }
+
+    @Override
+    public void write(Object entry) throws IOException {
+        byte[] name = Entries.key(entry);
+        Value value = Entries.value(entry);
+        if (value == null) {
+            command(ascii("SET"), name, Entries.stringBytes(entry));
+        } else if (!DataTypes.of(value).rewrite(name, value, this)) {
+            byte[] payload = new EntryPayloads(style.compression(), style.nowMillis()).of(entry);
+            command(ascii("RESTORE"), name, ascii("0"), payload);
+        }
+        long expireAt = Entries.expireAt(entry);
+        if (expireAt >= 0) {
+            command(ascii("PEXPIREAT"), name, Decimals.bytes(expireAt));
+        }
+    }
+
+    @Override
+    public void end() throws IOException {
+        flush(1);
+    }
+
+    // ------------------------------------------------------------------ collections
+
+    @Override
+    public void beginElements(String commandName, byte[] name, long count, int argumentsEach) {
+        command = ascii(commandName);
+        key = name;
+        left = count;
+        this.argumentsEach = argumentsEach;
+        inCommand = 0;
+    }
+
+    @Override
+    public void element(byte[] array, int offset, int count) throws IOException {
+        if (inCommand == 0) {
+            inCommand = (int) Math.min(TOGETHER, left);
+            header('*', 2 + (long) inCommand * argumentsEach);
+            argument(command, 0, command.length);
+            argument(key, 0, key.length);
+        }
+        inCommand--;
+        left--;
+        argument(array, offset, count);
+    }
+
+    // ------------------------------------------------------------------ bytes
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Override
+    public void command(byte[]... words) throws IOException {
+        header('*', words.length);
+        for (byte[] word : words) {
+            argument(word, 0, word.length);
+        }
+    }
+
+    private void header(char type, long number) throws IOException {
+        if (buffer.length - length < Decimals.LENGTH_MAX + 3) {
+            flush(1);
+        }
+        buffer[length++] = (byte) type;
+        length = Decimals.write(number, buffer, length);
+        raw(LINE_END);
+    }
+
+    @Override
+    public void argument(byte[] array, int offset, int count) throws IOException {
+        header('$', count);
+        if (count > BUFFER_BYTES) {
+            flush(1);
+            out.write(array, offset, count);
+        } else {
+            raw(array, offset, count);
+        }
+        raw(LINE_END);
+    }
+
+    private void raw(byte[] bytes) throws IOException {
+        raw(bytes, 0, bytes.length);
+    }
+
+    private void raw(byte[] array, int offset, int count) throws IOException {
+        if (buffer.length - length < count) {
+            flush(1);
+        }
+        System.arraycopy(array, offset, buffer, length, count);
+        length += count;
+    }
+
+    /** Writes out the buffer if it holds at least {@code bytes} bytes. */
+    private void flush(int bytes) throws IOException {
+        if (length >= bytes) {
+            out.write(buffer, 0, length);
+            length = 0;
+        }
+    }
+}

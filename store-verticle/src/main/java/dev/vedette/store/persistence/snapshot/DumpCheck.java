@@ -1,0 +1,297 @@
+package dev.vedette.store.persistence.snapshot;
+
+import static java.lang.System.Logger.Level.WARNING;
+
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.keyspace.Entries;
+import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.store.keyspace.PackableValue;
+import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.platform.machine.MemoryBounds;
+import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.wire.rdb.RdbMeta;
+import dev.vedette.wire.rdb.RdbReader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates an RDB without keeping its data, so that a replica can keep its old dataset until the new one is known to
+ * load.
+ *
+ * <p>It rejects everything that {@link KeyspaceBuilder} rejects, and datasets that cannot fit in memory. Small
+ * collections are built and discarded. For keys and for members of large collections it keeps 5-byte fingerprints to
+ * find duplicates. Fingerprints can collide, so a suspected duplicate needs a second pass ({@link #again}) that
+ * compares the names.
+ */
+final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
+
+    /** Entries read per call. */
+    private static final int SOME = 16;
+    /** Caps preallocation, because a corrupt RDB can claim any key count. */
+    private static final long EXPECTED_KEYS_MAX = 8_000_000;
+    /** Minimum memory overhead per key. */
+    private static final int ENTRY_BYTES_MIN = 16;
+
+    // Minimum memory overhead per element.
+    private static final int LIST_ELEMENT_BYTES = 2;
+    private static final int TABLE_ENTRY_BYTES = 6;
+    private static final int SCORED_MEMBER_BYTES = 40;
+
+    private final ServerConfig config;
+    private final int databases;
+    private final MemoryBounds bounds;
+    private final DumpReading reading;
+    private final System.Logger log;
+
+    private final Map<Integer, KeyFingerprints> printsByDatabase = new HashMap<>();
+    private KeyFingerprints prints = new KeyFingerprints();
+    private int database;
+
+    private final Set<Long> suspects;
+    private final boolean comparesNames;
+    private final Set<ByteBuffer> names = new HashSet<>();
+
+    /** The current collection, if it is too large to build. */
+    private @Nullable UnbuiltCollection unbuilt;
+
+    private final List<byte[]> functions = new ArrayList<>();
+    private long heapBytes;
+    private long allBytes;
+
+    DumpCheck(ServerConfig config, MemoryBounds bounds, DumpReading reading, System.Logger log) {
+        this(config, bounds, reading, log, new HashSet<>(), false);
+    }
+
+    private DumpCheck(
+            ServerConfig config,
+            MemoryBounds bounds,
+            DumpReading reading,
+            System.Logger log,
+            Set<Long> suspects,
+            boolean comparesNames) {
+        super(config);
+        this.config = config;
+        this.databases = config.getInt("databases");
+        this.bounds = bounds;
+        this.reading = reading;
+        this.log = log;
+        this.suspects = suspects;
+        this.comparesNames = comparesNames;
+        printsByDatabase.put(0, prints);
+    }
+
+    /** Returns whether a key may be duplicated, so that a second pass is needed. */
+    boolean isUnsure() {
+        return !comparesNames && !suspects.isEmpty();
+    }
+
+    /** Returns the second pass, which compares the names of the suspected duplicates. */
+    DumpCheck again() {
+        return new DumpCheck(config, bounds, reading, log, suspects, true);
+    }
+
+    /** Returns the source code of the function libraries. They have not been compiled. */
+    List<byte[]> functions() {
+        return functions;
+    }
+
+    @Override
+    public boolean next(RdbReader reader) throws IOException {
+        for (int i = 0; i < SOME; i++) {
+            if (reading.isCancelled() || !reader.next(this)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void end() throws IOException {
+        expectRoom();
+    }
+
+    @Override
+    public void selectDb(int number) throws IOException {
+        if (number >= databases) {
+            throw FatalDumpException.tooManyDatabases(databases);
+        }
+        database = number;
+        prints = printsByDatabase.computeIfAbsent(number, first -> new KeyFingerprints());
+    }
+
+    @Override
+    public void resizeDb(long keys, long expires) {
+        if (!comparesNames) {
+            prints.expect(Math.min(keys, EXPECTED_KEYS_MAX));
+        }
+    }
+
+    @Override
+    public void function(byte[] code) {
+        functions.add(code);
+    }
+
+    @Override
+    public void moduleAux(String module) throws IOException {
+        throw FatalDumpException.moduleData(module);
+    }
+
+    private void key(byte[] array, int offset, int length) throws IOException {
+        long hash = KeyHash.of(array, offset, length);
+        if (!comparesNames) {
+            if (prints.seen(hash)) {
+                suspects.add(hash);
+            }
+        } else if (suspects.contains(hash)) {
+            ByteBuffer name = ByteBuffer.allocate(Integer.BYTES + length)
+                    .putInt(database)
+                    .put(array, offset, length)
+                    .flip();
+            if (!names.add(name)) {
+                String text = new String(array, offset, length, StandardCharsets.ISO_8859_1);
+                log.log(WARNING, "RDB has duplicated key '" + text + "' in DB " + database);
+                throw FatalDumpException.duplicatedKey();
+            }
+        }
+    }
+
+    /** Throws if the dataset cannot fit in memory even after the old one is dropped. */
+    private void expectRoom() throws FatalDumpException {
+        if (heapBytes > bounds.heapBytes()) {
+            throw tooLarge("Java heap", bounds.heapBytes());
+        }
+        if (allBytes > bounds.machineBytes()) {
+            throw tooLarge("memory", bounds.machineBytes());
+        }
+    }
+
+    private static FatalDumpException tooLarge(String what, long bytes) {
+        return new FatalDumpException("Not enough memory for the data set: it needs more than the " + (bytes >> 20)
+                + " MB of " + what + " that this server can have");
+    }
+
+    private void takes(long bytes, boolean onHeap) throws IOException {
+        allBytes += bytes;
+        if (onHeap) {
+            heapBytes += bytes;
+            expectRoom();
+        }
+    }
+
+    @Override
+    public void string(byte[] name, byte[] text, RdbMeta about) throws IOException {
+        string(name, 0, name.length, text, 0, text.length, about);
+    }
+
+    @Override
+    public void string(
+            byte[] nameArray,
+            int nameOffset,
+            int nameLength,
+            byte[] textArray,
+            int textOffset,
+            int textLength,
+            RdbMeta about)
+            throws IOException {
+        key(nameArray, nameOffset, nameLength);
+        takes((long) ENTRY_BYTES_MIN + nameLength + textLength, textLength > Entries.PACKED_VALUE_BYTES_MAX);
+    }
+
+    @Override
+    public void beginList(byte[] name, RdbMeta about, int hint) {
+        unbuilt = new UnbuiltCollection(name, null, suspects, comparesNames);
+    }
+
+    @Override
+    public void element(byte[] element) throws IOException {
+        add(element, LIST_ELEMENT_BYTES);
+    }
+
+    @Override
+    public void beginSet(byte[] name, RdbMeta about, int hint) {
+        unbuilt = unbuilt(name, hint, "Duplicate set members detected");
+        super.beginSet(name, about, hint);
+    }
+
+    @Override
+    public void member(byte[] member) throws IOException {
+        if (!add(member, TABLE_ENTRY_BYTES)) {
+            super.member(member);
+        }
+    }
+
+    @Override
+    public void beginHash(byte[] name, RdbMeta about, int hint) {
+        unbuilt = unbuilt(name, hint, "Duplicate hash fields detected");
+        super.beginHash(name, about, hint);
+    }
+
+    @Override
+    public void field(byte[] field, byte[] text) throws IOException {
+        if (!add(field, TABLE_ENTRY_BYTES + text.length)) {
+            super.field(field, text);
+        }
+    }
+
+    @Override
+    public void field(byte[] field, byte[] text, long expireAtMillis) throws IOException {
+        if (!add(field, TABLE_ENTRY_BYTES + text.length + SCORED_MEMBER_BYTES)) {
+            super.field(field, text, expireAtMillis);
+        }
+    }
+
+    @Override
+    public void beginZset(byte[] name, RdbMeta about, int hint) {
+        unbuilt = unbuilt(name, hint, "Duplicate zset fields detected");
+        super.beginZset(name, about, hint);
+    }
+
+    @Override
+    public void member(byte[] member, double score) throws IOException {
+        if (!add(member, SCORED_MEMBER_BYTES)) {
+            super.member(member, score);
+        }
+    }
+
+    private @Nullable UnbuiltCollection unbuilt(byte[] name, int hint, String duplicate) {
+        return hint < RdbReader.SIZE_HINT_MAX ? null : new UnbuiltCollection(name, duplicate, suspects, comparesNames);
+    }
+
+    /** Accounts for a member of a large collection. Returns false if the current collection is being built instead. */
+    private boolean add(byte[] member, int more) throws IOException {
+        UnbuiltCollection large = unbuilt;
+        if (large != null) {
+            large.add(member, more);
+        }
+        return large != null;
+    }
+
+    @Override
+    public void endValue() throws IOException {
+        UnbuiltCollection large = unbuilt;
+        if (large == null) {
+            super.endValue();
+            return;
+        }
+        unbuilt = null;
+        key(large.name(), 0, large.name().length);
+        takes(
+                ENTRY_BYTES_MIN + large.name().length + large.memoryBytes(),
+                large.memoryBytes() > PackableValue.PACKED_BYTES_MAX);
+    }
+
+    @Override
+    protected void built(byte[] name, RdbMeta about, Value value) throws IOException {
+        key(name, 0, name.length);
+        int cell = Entries.cellBytes(name.length, value);
+        takes(cell > 0 ? cell : ENTRY_BYTES_MIN + name.length + value.memoryBytes(), cell == 0);
+    }
+}

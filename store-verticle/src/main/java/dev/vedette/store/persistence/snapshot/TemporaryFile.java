@@ -1,0 +1,86 @@
+package dev.vedette.store.persistence.snapshot;
+
+import dev.vedette.store.config.ConfigRewriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+
+/** A temporary file that is deleted unless it is completed. Used by one thread. */
+final class TemporaryFile {
+
+    /** Bytes between fsyncs when incremental fsync is on. */
+    private static final long SYNC_BYTES = 4L << 20;
+
+    private final Path file;
+    private final boolean syncOften;
+    private final System.Logger log;
+    private @Nullable FileChannel channel;
+    private long unsyncedBytes;
+
+    TemporaryFile(Path file, boolean syncOften, System.Logger log) {
+        this.file = file;
+        this.syncOften = syncOften;
+        this.log = log;
+    }
+
+    Path path() {
+        return file;
+    }
+
+    void open() throws IOException {
+        channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        UnfinishedFiles.add(file);
+    }
+
+    private FileChannel opened() {
+        FileChannel opened = channel;
+        if (opened == null) {
+            throw new IllegalStateException("not opened");
+        }
+        return opened;
+    }
+
+    void write(byte[] array, int offset, int length) throws IOException {
+        FileChannel to = opened();
+        ByteBuffer bytes = ByteBuffer.wrap(array, offset, length);
+        while (bytes.hasRemaining()) {
+            to.write(bytes);
+        }
+        unsyncedBytes += length;
+        if (syncOften && unsyncedBytes >= SYNC_BYTES) {
+            unsyncedBytes = 0;
+            to.force(false);
+        }
+    }
+
+    /** Fsyncs and closes the file. */
+    void sync() throws IOException {
+        try (FileChannel written = opened()) {
+            written.force(true);
+        }
+    }
+
+    /** Marks the file as complete or renamed, so that it is not deleted at exit. */
+    void keep() {
+        UnfinishedFiles.remove(file);
+    }
+
+    void discard() {
+        FileChannel open = channel;
+        if (open == null) {
+            return;
+        }
+        try {
+            open.close();
+            Files.deleteIfExists(file);
+            keep();
+        } catch (IOException e) {
+            log.log(System.Logger.Level.WARNING, "Cannot remove " + file + ": " + ConfigRewriter.reason(e));
+        }
+    }
+}

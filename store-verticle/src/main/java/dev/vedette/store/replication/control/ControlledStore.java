@@ -1,0 +1,254 @@
+package dev.vedette.store.replication.control;
+
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToStore;
+import dev.vedette.controller.Clock;
+import dev.vedette.controller.Platform;
+import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.agent.Store;
+import dev.vedette.file.Disk;
+import dev.vedette.file.LocalDisk;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
+import dev.vedette.store.replication.role.PlannedFailover;
+import dev.vedette.store.replication.role.ReplicationOutbox;
+import dev.vedette.store.replication.role.ReplicationReports;
+import dev.vedette.store.replication.role.Roles;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Shard;
+import dev.vedette.topology.WriteQuorum;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The store as its {@link ControlAgent} sees it. */
+public final class ControlledStore implements Store {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    public final ControlAgent agent;
+
+    private final Instance instance;
+    private final ServerConfig config;
+    private final Dataset dataset;
+    private final ClientState clients;
+    private final Dispatcher dispatcher;
+    private final ReplicationOutbox outbox;
+    private final QuorumDirective directive;
+    private final ControlledRole role;
+    private final Commits commits;
+
+    private record LoopClock(Instance instance, LongSupplier wallMillis) implements Clock {
+        @Override
+        public long nowMs() {
+            return wallMillis.getAsLong();
+        }
+
+        @Override
+        public Runnable after(long delayMs, Runnable task) {
+            return instance.clock.after(Math.max(1, delayMs), task)::cancel;
+        }
+    }
+
+    /** Creates the agent. Throws FatalConfigException if its state file cannot be used. */
+    public ControlledStore(
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            Dispatcher dispatcher,
+            Roles roles,
+            ReplicationOutbox outbox,
+            SnapshotEnvironment environment)
+            throws FatalConfigException {
+        this.instance = instance;
+        this.config = instance.config;
+        this.dataset = dataset;
+        this.clients = clients;
+        this.dispatcher = dispatcher;
+        this.outbox = outbox;
+        directive = new QuorumDirective(instance, roles);
+        role = new ControlledRole(instance, dataset, clients, dispatcher, roles, directive::rewriteConfigSoon);
+        commits = new Commits(instance, dataset, clients.commits, roles);
+        Clock clock = new LoopClock(instance, environment.wallMillis());
+        Disk disk = new LocalDisk(environment.workers(), environment.loop());
+        try {
+            agent = new ControlAgent(new Platform(clock, disk, RANDOM, instance.log::log), this);
+        } catch (IOException unusable) {
+            throw FatalConfigException.logged(String.valueOf(unusable.getMessage()));
+        }
+        directive.restore(agent);
+    }
+
+    /**
+     * Passes the server's events to the agent from now on.
+     *
+     * @param rewrite persists the configuration, as Sentinel has a server do after changing its role
+     */
+    public void connect(ReplicationReports reports, PlannedFailover failover, Runnable rewrite) {
+        CountedReplicas replicas = new CountedReplicas(agent, clients.registry);
+        directive.rewriteWith(rewrite);
+        reports.listen(replicas);
+        failover.delegate(replicas);
+        outbox.onRejected(agent::streamRejected);
+        agent.onMap(map -> failover.mapChanged());
+        dataset.appendOnly.progress.onProgress(agent::diskAdvanced);
+        dataset.control.info = () -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0);
+        config.onChange(changed -> directive.changed(agent), "write-quorum");
+        config.onChange(changed -> reconfigured(false), OwnEndpoint.DIRECTIVES.toArray(String[]::new));
+        config.onChange(changed -> reconfigured(agent.map() != null), "dir", "port", "tls-port");
+    }
+
+    private @Nullable String reconfigured(boolean fileMoved) {
+        agent.refresh();
+        if (fileMoved) {
+            agent.save(error -> {});
+        }
+        return null;
+    }
+
+    /** Closes the round of replies at the end of an event-loop iteration. {@code again} schedules another such end. */
+    public void endIteration(Runnable again) {
+        if (!clients.commits.isCloseDue()) {
+            return;
+        }
+        if (dispatcher.scripts().mustDefer()) {
+            dispatcher.scripts().afterwards(again); // the script's changes are not in the stream yet
+        } else {
+            commits.closeRound(agent.nowMs());
+            agent.streamAdvanced();
+        }
+    }
+
+    /** Call when a clean shutdown has saved the data. Blocks. */
+    public void shutDown() {
+        agent.stop(
+                dataset.replication.streamKept && !dataset.persistence.isLoading()
+                        ? dataset.replication.replid()
+                        : null);
+    }
+
+    @Override
+    public Store.Replication replication() {
+        return role;
+    }
+
+    @Override
+    public Store.Replies replies() {
+        return commits;
+    }
+
+    @Override
+    public boolean isSharded() {
+        return config.getBool("cluster-enabled");
+    }
+
+    @Override
+    public WriteQuorum wantedQuorum() {
+        return WriteQuorum.parse(config.getString("write-quorum"));
+    }
+
+    /** Outside cluster mode the name includes the port, because servers may share a directory. */
+    @Override
+    public Path stateFile() {
+        int port = config.getInt("port") != 0 ? config.getInt("port") : config.getInt("tls-port");
+        return isSharded() ? config.getPath("cluster-config-file") : config.resolve("quorum-" + port + ".json");
+    }
+
+    @Override
+    public Path aofDirectory() {
+        return config.getPath("appenddirname");
+    }
+
+    @Override
+    public Endpoint endpoint(String host) {
+        return new OwnEndpoint(config, dataset, host).current();
+    }
+
+    @Override
+    public Condition condition() {
+        ReplicationState replication = dataset.replication;
+        boolean rejected = replication.rejectedCommand != null;
+        boolean excluded = rejected || (isSharded() && config.getBool("cluster-replica-no-failover"));
+        boolean linked = replication.isReplica() && replication.link == ToStore.LinkState.CONNECTED;
+        boolean cannotSave = dataset.persistence.isSavingBroken() && config.getBool("stop-writes-on-bgsave-error");
+        return new Condition(
+                rejected || replication.isEmptied() ? 0 : offset(),
+                dataset.keyspace.size(),
+                excluded ? 0 : config.getInt("replica-priority"),
+                dataset.persistence.isLoading(),
+                linked,
+                isSharded() && replication.isReplica() && !linked && isStale(replication.linkDownSinceMillis),
+                cannotSave || dataset.appendOnly.writeError != null || dataset.appendOnly.progress.isLate(),
+                config.getBool("write-quorum-auto-recover"));
+    }
+
+    /** Applies Redis's limit on the age of a replica's data. The time to detect the failure does not count. */
+    private boolean isStale(long downSinceMillis) {
+        int factor = config.getInt("cluster-replica-validity-factor");
+        if (factor == 0) {
+            // Without a limit on its age, the data must still be known to contain the shard's imported slots.
+            Shard shard = agent.state().shard();
+            return downSinceMillis == 0 && shard != null && shard.minOffset() > 0;
+        }
+        double limitMillis = (factor + 1.0) * config.getLong("cluster-node-timeout")
+                + 1000.0 * config.getInt("repl-ping-replica-period");
+        return downSinceMillis == 0 || instance.clock.nowMillis() - downSinceMillis > limitMillis;
+    }
+
+    @Override
+    public long offset() {
+        return dataset.changes.offset();
+    }
+
+    @Override
+    public long fsyncedOffset() {
+        return dataset.appendOnly.progress.syncedOffset();
+    }
+
+    @Override
+    public boolean fsyncsEveryWrite() {
+        return dataset.appendOnly.progress.isOn()
+                && dataset.appendOnly.writeError == null
+                && config.getString("appendfsync").equals("always")
+                && !config.getBool("no-appendfsync-on-rewrite");
+    }
+
+    @Override
+    public void acknowledgeFsynced(boolean required) {
+        outbox.tell(new ToReplication.AckFsynced(required));
+    }
+
+    @Override
+    public void obey(@Nullable ClusterMap map) {
+        dataset.control.managed = map != null;
+        dataset.control.writeQuorum = map != null && map.writeQuorum().enabled();
+        instance.settings.forceReadOnlyReplica(dataset.control.writeQuorum);
+    }
+
+    @Override
+    public void refuse(@Nullable String error) {
+        dataset.control.refusal = error;
+        dataset.control.awaitsClusterRole = error != null && isSharded() && !commits.areHeld();
+    }
+
+    @Override
+    public void mapSettled(ClusterMap map) {
+        directive.follow(agent, map);
+    }
+
+    @Override
+    public void betweenScripts(Runnable task) {
+        dispatcher.scripts().afterwards(() -> {
+            instance.clock.tick();
+            task.run();
+        });
+    }
+}

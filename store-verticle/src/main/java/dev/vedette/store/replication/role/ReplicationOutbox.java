@@ -1,0 +1,142 @@
+package dev.vedette.store.replication.role;
+
+import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.change.ReplicationState;
+import io.vertx.core.net.NetSocket;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/**
+ * Sends records to the replication verticle, in order with the changes made before them. Runs on the store's event
+ * loop.
+ */
+public final class ReplicationOutbox {
+
+    private final ReplicationState replication;
+    private final ChangeStream changes;
+    private final Consumer<ToReplication> out;
+    private final LongPredicate isAhead;
+    private final ChangeStream.Reader sendBatch;
+    /** Changes that the AOF does not have yet, and the records queued after them. */
+    private final Deque<ToReplication> held = new ArrayDeque<>();
+
+    private boolean ackWanted;
+    private Runnable onRejected = () -> {};
+
+    /**
+     * @param isAhead tests whether sending the stream up to an offset would put replicas ahead of this server's AOF
+     * @param out delivers a record to the replication verticle
+     */
+    public ReplicationOutbox(
+            ReplicationState replication, ChangeStream changes, LongPredicate isAhead, Consumer<ToReplication> out) {
+        this.replication = replication;
+        this.changes = changes;
+        this.out = out;
+        this.isAhead = isAhead;
+        this.sendBatch = (start, bytes, length) -> {
+            if (replication.streamKept) {
+                held.add(new ToReplication.ChangeBatch(start, bytes, length));
+            }
+        };
+    }
+
+    /** Sends all pending changes without waiting for the AOF. */
+    public void sendChanges() {
+        changes.take(sendBatch);
+        while (!held.isEmpty()) {
+            out.accept(held.remove());
+        }
+    }
+
+    /** Sends the pending changes as soon as the AOF has them. */
+    public void sendPersistedChanges() {
+        changes.take(sendBatch);
+        release();
+    }
+
+    /** Sends the held records that no longer have to wait for the AOF. */
+    void release() {
+        while (!held.isEmpty()
+                && !(held.peek() instanceof ToReplication.ChangeBatch batch && isAhead.test(batch.endOffset()))) {
+            out.accept(held.remove());
+        }
+    }
+
+    /** Returns the sequence number at which the changes that wait for the AOF begin, or Long.MAX_VALUE if none wait. */
+    long firstHeldSequence() {
+        return held.peek() instanceof ToReplication.ChangeBatch batch
+                ? changes.sequence() - (changes.offset() - batch.startOffset())
+                : Long.MAX_VALUE;
+    }
+
+    /** Sends a record after all changes made so far. */
+    public void tell(ToReplication record) {
+        changes.take(sendBatch);
+        held.add(record);
+        release();
+    }
+
+    /** Returns the current replication IDs and offset. */
+    public StreamIdentity identity() {
+        return replication.identity(changes.offset());
+    }
+
+    /**
+     * Sends the current replication IDs and offset.
+     *
+     * @param continues whether the existing backlog is valid under them
+     * @param dropReplicas whether replicas must reconnect
+     */
+    public void sendIdentity(boolean continues, boolean dropReplicas) {
+        tell(new ToReplication.IdentityChanged(identity(), continues, dropReplicas, replication.streamKept));
+    }
+
+    /** Notes that the master sent REPLCONF GETACK. */
+    public void acknowledgementWanted() {
+        ackWanted = true;
+    }
+
+    /**
+     * Requests the acknowledgement if the master asked for one. Call after the GETACK bytes are in the change stream.
+     */
+    public void acknowledgeIfWanted() {
+        if (ackWanted) {
+            ackWanted = false;
+            tell(new ToReplication.AckNow(replication.term()));
+        }
+    }
+
+    /**
+     * Gives up the master's history because one of its commands could not be applied, and requests a full sync. Part of a
+     * transaction may have been applied, so the data no longer matches any offset.
+     */
+    public void rejectMasterStream(String command) {
+        sendPersistedChanges();
+        replication.rejectedCommand = command;
+        replication.shift(changes.offset(), ReplicationState.newReplid());
+        tell(new ToReplication.StreamRejected(replication.term()));
+        sendIdentity(false, true);
+        onRejected.run();
+    }
+
+    /** Sets the action that runs after {@link #rejectMasterStream}. */
+    public void onRejected(Runnable action) {
+        onRejected = action;
+    }
+
+    /** Drops the link to the master, after a protocol error or CLIENT KILL. The replica then reconnects. */
+    public void dropMasterLink(String reason) {
+        NetSocket socket = replication.masterSocket;
+        if (socket == null) {
+            tell(new ToReplication.DropMasterLink(replication.term(), reason));
+        } else {
+            replication.masterSocket = null;
+            ReplicaSocket.hangUp(socket); // close now, in case the next command blocks this server
+        }
+    }
+}

@@ -1,0 +1,371 @@
+package dev.vedette.store.replication.role;
+
+import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToReplication;
+import dev.vedette.bus.local.ToStore;
+import dev.vedette.commands.Errors;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.config.MasterAddress;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.Session;
+import io.vertx.core.net.NetSocket;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.function.Consumer;
+
+/**
+ * Switches this server between master and replica, and maintains its replication IDs.
+ *
+ * <pre>
+ *   master --REPLICAOF host port--> replica   the ID and offset stay, so a partial resync is possible
+ *   replica --REPLICAOF NO ONE--> master      a new ID; the old one stays valid up to the current offset
+ * </pre>
+ *
+ * <p>A replica with local writes drops the old ID at promotion. Runs on the store's event loop.
+ */
+public final class Roles {
+
+    /** Executes the master's stream. */
+    public interface MasterFeed {
+        /** Discards received but unapplied bytes: an incomplete command, or a transaction without its EXEC. */
+        void reset();
+
+        /** Called when the link to the master goes up or down. */
+        void linked(boolean up);
+    }
+
+    static final String UNBLOCKED =
+            "UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)";
+
+    private static final byte[] SENTINELS = "__sentinel__:hello".getBytes(StandardCharsets.US_ASCII);
+
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ClientState clients;
+    private final Dispatcher dispatcher;
+    private final ReplicationOutbox outbox;
+    private final ReplicaLocalExpiry localExpiry;
+    private final ProcessPauseGuard pauseGuard;
+    private final MasterFeed feed;
+    private final Consumer<Boolean> onRole;
+    private Runnable cancelLoad = () -> {};
+
+    /**
+     * The server starts as a master without replicas.
+     *
+     * @param feed executes the master's stream
+     * @param onRole called on each role change, with true for replica
+     */
+    public Roles(
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            Dispatcher dispatcher,
+            ReplicationOutbox outbox,
+            ReplicaLocalExpiry localExpiry,
+            ProcessPauseGuard pauseGuard,
+            MasterFeed feed,
+            Consumer<Boolean> onRole) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.clients = clients;
+        this.dispatcher = dispatcher;
+        this.outbox = outbox;
+        this.localExpiry = localExpiry;
+        this.pauseGuard = pauseGuard;
+        this.feed = feed;
+        this.onRole = onRole;
+    }
+
+    private ReplicationState replication() {
+        return dataset.replication;
+    }
+
+    // ------------------------------------------------------------------ the role
+
+    /**
+     * Restores the replication position that was saved with the loaded data.
+     *
+     * @param localWrites whether the data includes writes that clients made on a replica
+     * @param recent the stream bytes just before {@code offset}, which seed the backlog for lagging replicas
+     */
+    public void restore(String replid, long offset, boolean localWrites, byte[] recent) {
+        dataset.changes.setLocalWrites(localWrites && instance.config.master() != null);
+        if (instance.config.master() == null && localWrites) {
+            replication().renew();
+        } else if (instance.config.master() == null) {
+            // Replicas up to this offset can resume. A new ID keeps replicas that are further ahead from doing so.
+            replication().restore(ReplicationState.newReplid(), replid, offset + 1);
+        } else {
+            replication().restore(replid, StreamIdentity.NO_REPLID, -1);
+        }
+        dataset.changes.open(offset - recent.length);
+        replication().streamKept = true;
+        outbox.sendIdentity(false, false);
+        dataset.changes.append(recent, 0, recent.length);
+        dataset.changes.forgetSelected();
+        outbox.sendChanges();
+    }
+
+    /**
+     * Publishes the replication position of the loaded data, and takes the configured role.
+     *
+     * @param connect false if a replica must not connect to its master yet
+     */
+    public void begin(boolean connect) {
+        outbox.sendIdentity(replication().streamKept, false);
+        MasterAddress master = instance.config.master();
+        if (master != null) {
+            turnTo(master.host(), master.port());
+            onRole.accept(true);
+            outbox.tell(
+                    connect
+                            ? new ToReplication.Follow(replication().term(), master.host(), master.port(), false)
+                            : new ToReplication.Detach(replication().term()));
+        }
+    }
+
+    /** Becomes a replica of the given master. With {@code byFailover}, PSYNC asks that server to promote itself. */
+    public void follow(String host, int port, boolean byFailover) {
+        becomeReplica(host, port);
+        outbox.tell(new ToReplication.Follow(replication().term(), host, port, byFailover));
+    }
+
+    /**
+     * Becomes a replica in quorum mode, which follows the given master only while that leads the map's epoch.
+     *
+     * @param mayLoseWrites false if no write that only this server has was ever confirmed to a client
+     */
+    public void followFenced(String host, int port, boolean mayLoseWrites) {
+        becomeReplica(host, port);
+        if (dataset.changes.hasLocalWrites()) {
+            replication().renew(); // forces a full sync, because this data is not a copy of the master's
+            outbox.sendIdentity(false, true);
+        }
+        outbox.tell(new ToReplication.SavedUpTo(dataset.appendOnly.progress.syncedOffset()));
+        outbox.tell(new ToReplication.Follow(replication().term(), host, port, false, true, mayLoseWrites));
+    }
+
+    /** Closes a replica's link to its master, and opens no other. */
+    public void detach() {
+        String host = replication().masterHost();
+        if (host != null) {
+            turnTo(host, replication().masterPort());
+            outbox.tell(new ToReplication.Detach(replication().term()));
+        }
+    }
+
+    private void becomeReplica(String host, int port) {
+        boolean wasMaster = !replication().isReplica();
+        unblockAll(host, port);
+        turnTo(host, port);
+        if (wasMaster) {
+            onRole.accept(true);
+            instance.log.log(
+                    Level.INFO,
+                    "Before turning into a replica, using my own master parameters to synthesize a cached master: I may"
+                            + " be able to synchronize with the new master with just a partial transfer.");
+            revertToPreviousReplid();
+            notifySentinels();
+        }
+    }
+
+    /**
+     * Reverts to the previous replication ID if nothing was written under the current one, as after a restart or a
+     * recent promotion. Other nodes know only the previous ID, so this allows a partial resync.
+     */
+    private void revertToPreviousReplid() {
+        ReplicationState state = replication();
+        if (state.secondOffset() == dataset.changes.offset() + 1
+                && state.replicas().isEmpty()
+                && !state.replid2().equals(StreamIdentity.NO_REPLID)) {
+            state.restore(state.replid2(), StreamIdentity.NO_REPLID, -1);
+            outbox.sendIdentity(true, false);
+        }
+    }
+
+    private void turnTo(String host, int port) {
+        boolean wasUp = replication().isReplica() && replication().link == ToStore.LinkState.CONNECTED;
+        replication().follow(host, port);
+        replication().linkDownSinceMillis = wasUp ? instance.clock.nowMillis() : 0;
+        replication().linkHistory.masterChanged(instance.clock.nowMillis());
+        dataset.gate.newEpoch();
+        dataset.changes.setReplica(true);
+        pauseGuard.end();
+        dataset.ackRequests.forget();
+        instance.config.setMaster(new MasterAddress(host, port));
+        cancelLoad.run();
+        feed.reset();
+        feed.linked(false);
+    }
+
+    public void lead() {
+        if (!replication().isReplica()) {
+            return;
+        }
+        outbox.sendPersistedChanges();
+        replication().lead();
+        replication().linkHistory.masterChanged(instance.clock.nowMillis());
+        dataset.gate.newEpoch();
+        dataset.changes.setReplica(false);
+        instance.config.setMaster(null);
+        cancelLoad.run();
+        feed.reset();
+        feed.linked(false);
+        localExpiry.clear();
+        newHistory();
+        outbox.sendIdentity(true, true);
+        outbox.tell(new ToReplication.Unfollow(replication().term()));
+        onRole.accept(false);
+        notifySentinels();
+    }
+
+    /** Announces the role on the hello channel. Our sentinels poll INFO at once; Redis's ignore the message. */
+    public void notifySentinels() {
+        String role = replication().isReplica() ? "slave" : "master";
+        clients.pubSub.publish(SENTINELS, ("role:" + role).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private void newHistory() {
+        ReplicationState state = replication();
+        dataset.changes.forgetSelected();
+        if (dataset.changes.hasLocalWrites()) {
+            dataset.changes.setLocalWrites(false);
+            state.renew();
+            instance.log.log(
+                    Level.WARNING,
+                    "This server has local writes that its former master's other replicas lack, so they need a full sync."
+                            + " New replication ID is " + state.replid());
+            return;
+        }
+        state.shift(dataset.changes.offset(), ReplicationState.newReplid());
+        instance.log.log(
+                Level.WARNING,
+                "Setting secondary replication ID to " + state.replid2() + ", valid up to offset: "
+                        + state.secondOffset() + ". New replication ID is " + state.replid());
+    }
+
+    private void unblockAll(String masterHost, int masterPort) {
+        for (Session session : new ArrayList<>(clients.registry.all())) {
+            if (session.waiting != null && session.waiting.survivesRoleChange()) {
+                continue;
+            }
+            dispatcher
+                    .blocked()
+                    .endWait(
+                            session,
+                            session.options.followsRedirects ? Errors.redirect(masterHost, masterPort) : UNBLOCKED);
+        }
+    }
+
+    // ------------------------------------------------------------------ the link to the master
+
+    /**
+     * Detects a closed master link before the replication verticle reports it. Call before showing the link's state.
+     */
+    public void checkMasterLink() {
+        ReplicationState state = replication();
+        NetSocket socket = state.masterSocket;
+        if (socket != null && state.link == ToStore.LinkState.CONNECTED && !ReplicaSocket.isOpen(socket)) {
+            masterLink(new ToStore.MasterLink(state.term(), ToStore.LinkState.CONNECT, state.lastIoMillis, 0, 0, null));
+        }
+    }
+
+    /** Applies the replication verticle's report of the link state. */
+    void masterLink(ToStore.MasterLink report) {
+        ReplicationState state = replication();
+        if (report.term() != state.term() || !state.isReplica()) {
+            return;
+        }
+        boolean wasUp = state.link == ToStore.LinkState.CONNECTED;
+        boolean isUp = report.state() == ToStore.LinkState.CONNECTED;
+        state.link = report.state();
+        state.linkHistory.enter(report.state(), instance.clock.nowMillis());
+        state.lastIoMillis = report.lastIoMillis();
+        state.masterSocket = report.socket();
+        state.syncTotalBytes = report.syncTotalBytes();
+        state.syncReadBytes = report.syncReadBytes();
+        if (isUp) {
+            state.isSettled = true;
+            state.linkDownSinceMillis = 0;
+        } else if (wasUp) {
+            state.linkDownSinceMillis = instance.clock.nowMillis();
+        }
+        if (wasUp != isUp) {
+            feed.linked(isUp);
+        }
+    }
+
+    // ------------------------------------------------------------------ the replication history
+
+    /** Registers the action that cancels the current full sync if the role changes. */
+    public void loading(Runnable cancel) {
+        cancelLoad = cancel;
+    }
+
+    /** Opens the change stream for replication, with a new replication ID if requested, and returns the position. */
+    public StreamIdentity open(boolean freshReplid) {
+        if (!replication().streamKept) {
+            if (freshReplid) {
+                replication().renew();
+            }
+            if (dataset.appendOnly.enabled) {
+                outbox.sendChanges(); // earlier changes go only to the AOF
+            } else {
+                dataset.changes.open(dataset.changes.offset());
+            }
+            replication().streamKept = true;
+        }
+        return outbox.identity();
+    }
+
+    /** Opens the stream of a master in quorum mode, and asks the replicas to acknowledge its end. */
+    public void keepStream() {
+        if (!replication().streamKept) {
+            open(true);
+            outbox.sendIdentity(true, false);
+        }
+        dataset.ackRequests.askAgain();
+    }
+
+    /** Gives up the replication history, because the dataset was dropped to make room for a full sync. */
+    public void emptied() {
+        outbox.sendChanges();
+        localExpiry.clear();
+        replication().empty();
+        dataset.gate.newEpoch();
+        outbox.sendIdentity(false, true);
+    }
+
+    /** Adopts the master's replication position after a full sync. */
+    public StreamIdentity loaded(String replid, long offset, boolean localWrites) {
+        outbox.sendChanges();
+        localExpiry.clear();
+        replication().adopt(replid);
+        dataset.gate.newEpoch();
+        dataset.changes.setLocalWrites(localWrites);
+        dataset.changes.open(offset);
+        replication().streamKept = true;
+        outbox.sendIdentity(false, true);
+        return outbox.identity();
+    }
+
+    /** Ends the replication history, because the backlog was freed after {@code repl-backlog-ttl}. */
+    void closeStream() {
+        if (dataset.control.writeQuorum) {
+            return; // commits are offsets in the stream, so it must keep counting
+        }
+        outbox.sendChanges();
+        if (!dataset.appendOnly.enabled) {
+            dataset.changes.close();
+        }
+        replication().streamKept = false;
+        replication().renew();
+        outbox.sendIdentity(false, false);
+    }
+}

@@ -1,0 +1,139 @@
+package dev.vedette.store.sharding;
+
+import dev.vedette.commands.CommandTable;
+import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.Shard;
+import dev.vedette.topology.SlotMark;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+/** Assembles the parts of cluster mode, and keeps them in line with the map. */
+public final class ClusterMode {
+
+    private static final long CHECK_MILLIS = 200;
+    private static final long FORGOTTEN_MILLIS = 60_000;
+
+    public final ClusterState state;
+    public final MapChanges changes;
+    public final SlotMoves moves;
+    public final MessageRelay relay;
+    public final ControlAgent agent;
+    public final ControlPlane controlPlane;
+
+    private final Instance instance;
+    private final Dataset dataset;
+    private final Dispatcher dispatcher;
+    private final LostSlots lostSlots;
+
+    /** The nodes that have recently left the map, each with the time at which it did. */
+    private final Map<String, Long> forgotten = new HashMap<>();
+
+    /** @param betweenCommands runs a task later, when no command or script is running */
+    public ClusterMode(
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            CommandTable<Command> commands,
+            Dispatcher dispatcher,
+            ControlAgent agent,
+            ControlPlane controlPlane,
+            MessageLinks links,
+            Executor betweenCommands) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.dispatcher = dispatcher;
+        this.agent = agent;
+        this.controlPlane = controlPlane;
+        state = new ClusterState(instance, dataset.replication, agent);
+        moves = new SlotMoves(instance, dataset, state, agent, betweenCommands);
+        changes = new MapChanges(state, moves, agent, dispatcher, betweenCommands);
+        relay = new MessageRelay(state, clients.pubSub, dataset.gate, links, betweenCommands);
+        Router router = new Router(state, commands, dataset.keyspace.database(0), clients.heldSlots);
+        lostSlots = new LostSlots(clients, commands, dispatcher.blocked(), router);
+        dispatcher.setRouting(router);
+    }
+
+    /** Starts following the map. Call once, before any other map listener is added. */
+    public void start() {
+        agent.onMap(this::mapChanged);
+        dataset.control.joined = state::hasJoined;
+        dataset.control.clusterInfo = () -> {
+            Map<String, Object> fields = state.summary();
+            fields.putAll(state.details());
+            return fields;
+        };
+        instance.config.onChange(
+                changed -> {
+                    state.update();
+                    return null;
+                },
+                "cluster-require-full-coverage");
+        instance.clock.after(CHECK_MILLIS, this::check);
+    }
+
+    private void check() {
+        instance.clock.after(CHECK_MILLIS, this::check);
+        instance.clock.tick();
+        state.update();
+        if (!state.isUp() && !dispatcher.scripts().mustDefer()) {
+            lostSlots.redirectBlockedClients();
+        }
+    }
+
+    private void mapChanged(ClusterMap map) {
+        SlotLayout before = state.layout();
+        state.setLayout(moves.layoutOf(map));
+        moves.abortOverlappingMigrations();
+        lostSlots.redirectBlockedClients();
+        lostSlots.endSubscriptions(state.layout());
+        relay.links().retain(map.nodes().keySet());
+        if (before.map().clusterId().equals(map.clusterId())) {
+            long now = instance.clock.nowMillis();
+            before.map().nodes().keySet().stream()
+                    .filter(id -> !map.nodes().containsKey(id))
+                    .forEach(id -> forgotten.put(id, now));
+            forgotten.values().removeIf(millis -> now - millis > FORGOTTEN_MILLIS);
+            followLastSlot(before, state.layout());
+        }
+    }
+
+    /** Returns whether the node has recently been removed from the map. */
+    public boolean wasForgotten(String nodeId) {
+        return forgotten.containsKey(nodeId);
+    }
+
+    /** As in Redis, a master that has given away its last slot key by key becomes a replica of the new owner. */
+    private void followLastSlot(SlotLayout before, SlotLayout after) {
+        Shard own = after.shard();
+        if (own == null
+                || !after.isMaster()
+                || !own.slots().isEmpty()
+                || !after.marks().isEmpty()
+                || !instance.config.getBool("cluster-allow-replica-migration")) {
+            return;
+        }
+        for (SlotMark mark : before.marks()) {
+            Shard owner = after.owner(mark.slot());
+            // A full sync would delete any keys that were left behind.
+            if (!mark.importing() && owner != null && dataset.keyspace.size() == 0) {
+                String masterId = owner.leader().nodeId();
+                instance.log.log(Level.INFO, "This master has no slots left; becoming a replica of " + masterId);
+                agent.submit(new MapChange.Replicate(after.nodeId(), masterId), refusal -> {
+                    if (refusal != null) {
+                        instance.log.log(Level.WARNING, "This node stays a master: " + refusal);
+                    }
+                });
+                return;
+            }
+        }
+    }
+}

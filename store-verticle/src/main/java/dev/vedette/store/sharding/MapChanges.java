@@ -1,0 +1,217 @@
+package dev.vedette.store.sharding;
+
+import dev.vedette.commands.Args;
+import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.state.session.DeferredExec;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.MapRules;
+import dev.vedette.topology.Outcome;
+import dev.vedette.topology.local.ToVoter;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the client commands that change the map. A client gets its reply when the change is committed.
+ *
+ * <p>Inside MULTI, each change is first checked against the local map. They are all submitted after EXEC has run, and
+ * its reply waits for them.
+ */
+public final class MapChanges {
+
+    private static final long TIMEOUT_MILLIS_MIN = 10_000;
+
+    private final ClusterState state;
+    private final SlotMoves moves;
+    private final ControlAgent agent;
+    private final Dispatcher dispatcher;
+    private final Executor betweenCommands;
+
+    MapChanges(
+            ClusterState state, SlotMoves moves, ControlAgent agent, Dispatcher dispatcher, Executor betweenCommands) {
+        this.state = state;
+        this.moves = moves;
+        this.agent = agent;
+        this.dispatcher = dispatcher;
+        this.betweenCommands = betweenCommands;
+    }
+
+    /** Commits the changes in order, stopping at the first refusal, and replies with OK or that refusal. */
+    public void commit(Call call, MapChange... changes) {
+        Session session = call.session();
+        Request request =
+                session.waiting instanceof Request ofTransaction ? ofTransaction : new Request(call, timeoutMillis());
+        if (call.mayBlock()) {
+            request.changes.addAll(List.of(changes));
+            moves.afterCommit(() -> request.submit(0));
+            request.replyOrBlock(call);
+            return;
+        }
+        for (MapChange change : changes) {
+            String refusal = request.add(change);
+            if (refusal != null) {
+                call.fail("ERR " + refusal);
+                return;
+            }
+        }
+        call.out().ok();
+        if (state.isAlone()) {
+            // The change applies at once, so later commands of the transaction see it.
+            request.submit(0);
+        } else if (session.waiting != request) {
+            if (!call.inScript() && !call.fromMaster()) {
+                call.waitFor(request);
+            }
+            betweenCommands.execute(() -> moves.afterCommit(() -> request.submit(0)));
+        }
+    }
+
+    /** Blocks the client until {@code action} reports a refusal or null, and then replies with that error or OK. */
+    public void await(Call call, Consumer<Consumer<@Nullable String>> action) {
+        Request request = new Request(call, Math.max(ToVoter.TIMEOUT_MS, timeoutMillis()));
+        action.accept(request::end);
+        request.replyOrBlock(call);
+    }
+
+    /** Blocks the client until the voter has answered, and replies with its text or its error. */
+    public void awaitText(Call call, Future<String> answer) {
+        Request request = new Request(call, ToVoter.TIMEOUT_MS);
+        call.waitFor(request);
+        answer.onComplete(result -> {
+            request.text = result.result();
+            request.end(
+                    result.succeeded() ? null : String.valueOf(result.cause().getMessage()));
+        });
+    }
+
+    private long timeoutMillis() {
+        return Math.clamp(state.nodeTimeoutMillis(), TIMEOUT_MILLIS_MIN, Integer.MAX_VALUE);
+    }
+
+    private final class Request extends DeferredExec {
+
+        private final Session session;
+        private final Command command;
+        private final Args args;
+        private final boolean inTransaction;
+        private final long timeoutMillis;
+        private final long deadlineMillis;
+        private final List<MapChange> changes = new ArrayList<>();
+        private ClusterMap expected = state.layout().map();
+        private boolean ended;
+        private @Nullable String error;
+        private @Nullable String text;
+
+        Request(Call call, long timeoutMillis) {
+            this.timeoutMillis = timeoutMillis;
+            session = call.session();
+            command = call.command();
+            args = call.args().copy();
+            inTransaction = call.inTransaction();
+            deadlineMillis = call.wallMillis() + timeoutMillis;
+        }
+
+        /** Queues a change of a transaction, or returns its refusal. */
+        @Nullable
+        String add(MapChange change) {
+            Outcome outcome = MapRules.apply(expected, change);
+            if (!outcome.accepted()) {
+                return outcome.refusal();
+            }
+            expected = outcome.map();
+            // redis-cli reassigns a slot with DELSLOTS and ADDSLOTS. As one change, the slot never lacks an owner.
+            if (change instanceof MapChange.AddSlots add
+                    && add.slots().size() == 1
+                    && !changes.isEmpty()
+                    && changes.getLast().equals(new MapChange.DeleteSlots(add.slots()))) {
+                changes.set(
+                        changes.size() - 1, new MapChange.AssignSlot(add.slots().first(), add.shardId()));
+            } else {
+                changes.add(change);
+            }
+            return null;
+        }
+
+        void submit(int index) {
+            if (index == changes.size()) {
+                end(null);
+                return;
+            }
+            MapChange change = changes.get(index);
+            agent.submit(change, refusal -> {
+                // Tools send FORGET to every node, so another one may have committed it first.
+                boolean done = refusal == null
+                        || change instanceof MapChange.Forget forget
+                                && !state.layout().map().nodes().containsKey(forget.nodeId());
+                if (done) {
+                    submit(index + 1);
+                } else {
+                    end(refusal);
+                }
+            });
+        }
+
+        void replyOrBlock(Call call) {
+            if (error != null) {
+                call.fail(error);
+            } else if (ended || !call.mayBlock()) {
+                call.out().ok();
+            } else {
+                call.waitFor(this);
+            }
+        }
+
+        void end(@Nullable String refusal) {
+            ended = true;
+            error = refusal == null ? null : "ERR " + refusal;
+            if (session.waiting == this) {
+                betweenCommands.execute(() -> {
+                    if (session.waiting == this) {
+                        dispatcher.blocked().completeWait(session, command, args, this::reply, 0);
+                    }
+                });
+            }
+        }
+
+        private void reply() {
+            if (inTransaction) {
+                writeExecReply(session.replies(), error);
+            } else if (text != null) {
+                session.replies().bulk(text.getBytes(StandardCharsets.UTF_8));
+            } else if (error == null) {
+                session.replies().ok();
+            } else {
+                session.replies().error(error);
+            }
+        }
+
+        @Override
+        public long deadlineMillis() {
+            return deadlineMillis;
+        }
+
+        @Override
+        public void timedOut(Session client) {
+            error = "CLUSTERDOWN The change was not committed within " + timeoutMillis
+                    + " ms. Check that a majority of the voters is reachable; the change may still take effect.";
+            reply();
+        }
+
+        @Override
+        public void cancel(Session client) {}
+
+        @Override
+        public boolean survivesRoleChange() {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,300 @@
+package dev.vedette.store.sharding.migration;
+
+import dev.vedette.store.persistence.snapshot.SlotSnapshot;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.MapJson;
+import dev.vedette.topology.Migration;
+import dev.vedette.topology.migration.SourceRules;
+import dev.vedette.wire.resp.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The source of one migration. It feeds {@link SourceRules} and performs their effects. */
+final class SlotExport {
+
+    /** Commands are held only once the target lacks no more than this. */
+    private static final long HOLD_BACKLOG_BYTES = 1 << 20;
+
+    /** The limit for the target's confirmation, and again for the commit. */
+    private static final long HOLD_MILLIS_MAX = 5000;
+
+    private static final long RELEASE_MILLIS_MAX = 500;
+    private static final long WATCH_MILLIS = 100;
+    private static final long SETTLE_POLL_MILLIS = 5;
+
+    final MigrationTask task;
+    final BitSet slots;
+
+    private final MigrationHost host;
+    private final Runnable onPhase;
+    private final Endpoint target;
+    private final ChangeBacklog backlog = new ChangeBacklog();
+    private SourceRules.Phase phase = SourceRules.Phase.OPENING;
+    private @Nullable PeerLink link;
+    private @Nullable SlotSnapshot snapshot;
+    private int awaitedReplies;
+    private long bytesInFlight;
+    private boolean sendScheduled;
+    private boolean committed;
+    private long heldSinceMillis;
+
+    /** @param onPhase runs after each change of phase, before its effects */
+    SlotExport(MigrationHost host, ClusterMap map, Migration migration, Runnable onPhase) {
+        this.host = host;
+        this.onPhase = onPhase;
+        task = new MigrationTask(host.instance(), map, migration, true);
+        task.setPhase(phase);
+        slots = migration.slots().bits();
+        target = MigrationTask.masterOf(map, migration.targetShardId()).endpoint();
+    }
+
+    SourceRules.Phase phase() {
+        return phase;
+    }
+
+    /** Returns whether the slots' changes must be passed to {@link #changed}. */
+    boolean isRecording() {
+        return phase == SourceRules.Phase.COPYING || phase == SourceRules.Phase.CATCHING_UP;
+    }
+
+    /** Connects to the target and gives it the map, so that it need not wait for the voters' copy. */
+    void start() {
+        link = host.dialer()
+                .open(target, cause -> host.afterScript(() -> fail("the link to " + target + " failed: " + cause)));
+        List<String> login = host.instance().config.peerLogin();
+        if (!login.isEmpty()) {
+            request(reply -> {}, ByteText.bytes(login));
+        }
+        passMap(reply -> {});
+        importRequest("OPEN", reply -> step(new SourceRules.Opened()));
+        watch();
+    }
+
+    /** Proposes to abort. Does nothing once the migration has been committed. */
+    void fail(String cause) {
+        task.failed(cause);
+        step(new SourceRules.Failed());
+    }
+
+    /** Call when the map no longer lists the migration. */
+    void ended(boolean isCommitted) {
+        committed |= isCommitted;
+        step(new SourceRules.Ended(isCommitted));
+    }
+
+    private void step(SourceRules.Event event) {
+        SourceRules.Step step = SourceRules.step(phase, event);
+        if (step.phase() == phase) {
+            return;
+        }
+        phase = step.phase();
+        task.setPhase(phase);
+        onPhase.run();
+        step.effects().forEach(this::perform);
+        if (heldSinceMillis != 0 && phase.access() != SourceRules.Access.HOLD) {
+            task.pauseMillis = now() - heldSinceMillis;
+            heldSinceMillis = 0;
+        }
+        if (phase == SourceRules.Phase.DONE) {
+            task.end(committed);
+        }
+    }
+
+    private void perform(SourceRules.Effect effect) {
+        switch (effect) {
+            case SourceRules.SendSnapshot _ -> sendSnapshot();
+            case SourceRules.SendChanges _ -> {
+                sendChanges();
+                awaitTarget();
+            }
+            case SourceRules.Finish _ -> finish();
+            case SourceRules.ProposeCommit(long offset) ->
+                host.agent().submit(new MapChange.CommitMigration(task.migration.id(), offset), refusal -> {});
+            case SourceRules.ProposeAbort _ -> host.proposeAbort(task.migration);
+            case SourceRules.PassMap _ -> passMap(reply -> step(new SourceRules.MapPassed()));
+            case SourceRules.Disconnect _ -> disconnect();
+        }
+    }
+
+    private void sendSnapshot() {
+        task.keysTotal = slots.stream().mapToLong(host.database()::slotSize).sum();
+        snapshot = new SlotSnapshot(
+                host.dataset().keyspace,
+                slots,
+                host.instance().config,
+                host.dataset().persistence,
+                host.environment(),
+                chunk -> sendData(chunk, this::snapshotChunkApplied),
+                failure -> host.afterScript(() -> snapshotEnded(failure)));
+    }
+
+    private void snapshotChunkApplied() {
+        if (snapshot != null) {
+            snapshot.acknowledge();
+            task.keysCopied = snapshot.keysWritten();
+        } else {
+            sendChanges();
+        }
+    }
+
+    private void snapshotEnded(@Nullable Throwable failure) {
+        snapshot = null;
+        if (failure == null) {
+            task.keysCopied = task.keysTotal;
+            step(new SourceRules.SnapshotSent());
+        } else {
+            fail("cannot encode the keys: " + failure);
+        }
+    }
+
+    /** Records a command of the change stream that writes to the slots. */
+    void changed(byte[] array, int from, int to) {
+        long limit = host.instance().config.outputLimits().replica().hardBytes();
+        if (limit > 0 && backlog.bytes() + to - from > limit) {
+            fail("the unsent changes exceed the hard limit of 'client-output-buffer-limit replica'");
+            return;
+        }
+        backlog.add(array, from, to);
+        task.backlogBytes = backlog.bytes() + bytesInFlight;
+        if (phase == SourceRules.Phase.CATCHING_UP && !sendScheduled) {
+            sendScheduled = true;
+            host.soon(() -> {
+                sendScheduled = false;
+                sendChanges();
+            });
+        }
+    }
+
+    private void sendChanges() {
+        while (phase == SourceRules.Phase.CATCHING_UP
+                && backlog.bytes() > 0
+                && bytesInFlight < (long) SlotSnapshot.CHUNKS_AHEAD * SlotSnapshot.CHUNK_BYTES) {
+            sendData(backlog.take(), this::sendChanges);
+        }
+    }
+
+    /** Polls until the target has stored the bulk of the data, so that commands are held only for the last changes. */
+    private void awaitTarget() {
+        if (phase != SourceRules.Phase.CATCHING_UP) {
+            return;
+        }
+        if (!mayHold()) {
+            host.after(SETTLE_POLL_MILLIS, this::awaitTarget);
+            return;
+        }
+        importRequest("SETTLE", reply -> {
+            if (reply.equals(new Reply.Int(1)) && mayHold()) {
+                step(new SourceRules.CaughtUp());
+            } else {
+                host.after(SETTLE_POLL_MILLIS, this::awaitTarget);
+            }
+        });
+    }
+
+    /** A MIGRATE in progress would delete its keys while the slots are held. */
+    private boolean mayHold() {
+        return backlog.bytes() + bytesInFlight <= HOLD_BACKLOG_BYTES
+                && host.clients().migrations.isIdle();
+    }
+
+    /** Keys that expire or are evicted from here on are not reported; the target expires or evicts them itself. */
+    private void finish() {
+        heldSinceMillis = now();
+        while (backlog.bytes() > 0) {
+            sendData(backlog.take(), () -> {});
+        }
+        importRequest("FINISH", reply -> {
+            if (reply instanceof Reply.Int(long offset)) {
+                step(new SourceRules.Confirmed(offset));
+            } else {
+                fail(target + " sent an invalid confirmation");
+            }
+        });
+    }
+
+    private void disconnect() {
+        backlog.clear();
+        if (snapshot != null) {
+            snapshot.cancel();
+        }
+        if (link != null) {
+            link.close();
+            link = null;
+        }
+    }
+
+    private void watch() {
+        if (link == null) {
+            return;
+        }
+        long inPhaseMillis = now() - task.updatedMillis;
+        long timeoutSeconds = host.instance().config.getLong("repl-timeout");
+        if (!host.isLeading()) {
+            fail("this node is no longer a master");
+        } else if (awaitedReplies > 0 && now() - task.contactMillis > timeoutSeconds * 1000) {
+            fail(target + " has not replied for " + timeoutSeconds + " s (repl-timeout)");
+        } else if (phase == SourceRules.Phase.HOLDING && inPhaseMillis > HOLD_MILLIS_MAX) {
+            fail(target + " has not confirmed within " + HOLD_MILLIS_MAX + " ms; check its replicas and its disk");
+        } else if (phase == SourceRules.Phase.COMMITTING && inPhaseMillis > HOLD_MILLIS_MAX) {
+            fail("the voters have not committed within " + HOLD_MILLIS_MAX + " ms");
+        } else if (phase == SourceRules.Phase.RELEASING && inPhaseMillis > RELEASE_MILLIS_MAX) {
+            step(new SourceRules.MapPassed());
+        }
+        host.after(WATCH_MILLIS, this::watch);
+    }
+
+    private void passMap(Consumer<Reply> then) {
+        byte[] map = MapJson.write(Objects.requireNonNull(host.agent().map())).getBytes(StandardCharsets.UTF_8);
+        request(then, ascii("CONTROL"), ascii("PUT"), map);
+    }
+
+    private void sendData(byte[] chunk, Runnable applied) {
+        bytesInFlight += chunk.length;
+        Consumer<Reply> then = reply -> {
+            bytesInFlight -= chunk.length;
+            task.backlogBytes = backlog.bytes() + bytesInFlight;
+            applied.run();
+        };
+        request(then, ascii("CLUSTER"), ascii("IMPORTSLOTS"), ascii(task.migration.id()), ascii("DATA"), chunk);
+    }
+
+    private void importRequest(String step, Consumer<Reply> then) {
+        request(then, ascii("CLUSTER"), ascii("IMPORTSLOTS"), ascii(task.migration.id()), ascii(step));
+    }
+
+    private void request(Consumer<Reply> then, byte[]... command) {
+        if (link == null) {
+            return;
+        }
+        if (awaitedReplies++ == 0) {
+            task.contactMillis = now();
+        }
+        link.send(reply -> host.afterScript(() -> replied(reply, then)), command);
+    }
+
+    private void replied(Reply reply, Consumer<Reply> then) {
+        awaitedReplies--;
+        task.contactMillis = now();
+        if (reply instanceof Reply.Error(String error)) {
+            boolean denied = error.startsWith("NOAUTH") || error.startsWith("WRONGPASS") || error.startsWith("NOPERM");
+            fail(target + " replied: " + error + (denied ? " (check masterauth and masteruser on the source)" : ""));
+        } else {
+            then.accept(reply);
+        }
+    }
+
+    private long now() {
+        return host.instance().clock.nowMillis();
+    }
+
+    private static byte[] ascii(String word) {
+        return word.getBytes(StandardCharsets.US_ASCII);
+    }
+}

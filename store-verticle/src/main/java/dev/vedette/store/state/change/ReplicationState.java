@@ -1,0 +1,288 @@
+package dev.vedette.store.state.change;
+
+import dev.vedette.bus.local.StreamIdentity;
+import dev.vedette.bus.local.ToStore.BacklogState;
+import dev.vedette.bus.local.ToStore.LinkState;
+import dev.vedette.bus.local.ToStore.LostWrites;
+import dev.vedette.bus.local.ToStore.ReplicaProgress;
+import dev.vedette.bus.local.ToStore.ReplicaStatus;
+import dev.vedette.bus.local.ToStore.SyncCounts;
+import io.vertx.core.net.NetSocket;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's replication state, for INFO, ROLE, WAIT and write checks: its master, the link status, and its replicas
+ * with their offsets. The store decides the role; the replication verticle reports the rest.
+ */
+public final class ReplicationState {
+
+    /** Created once, because a promotion needs a new ID even when clients have used up all file descriptors. */
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private String replid = newReplid();
+    private String replid2 = StreamIdentity.NO_REPLID;
+    private long secondOffset = -1;
+    private long term;
+    private boolean emptied;
+
+    private @Nullable String masterHost;
+    private int masterPort;
+    /** The state of the master link. Meaningful only on a replica. */
+    public LinkState link = LinkState.CONNECT;
+
+    public final LinkHistory linkHistory = new LinkHistory();
+    /** The time at which the link went down, in Unix milliseconds, or 0 if it was never up. */
+    public long linkDownSinceMillis;
+    /** The time of the last data from the master, in Unix milliseconds, or 0 for never. */
+    public long lastIoMillis;
+
+    /** The connection to the master, or null if none has been reported. */
+    public @Nullable NetSocket masterSocket;
+
+    public long syncTotalBytes;
+    public long syncReadBytes;
+    /** The offset up to which the master's stream has been received, whether applied or not. */
+    public long readOffset;
+
+    /**
+     * Whether the replication verticle consumes the change stream: this node has or recently had replicas, or is part
+     * of a replication history. Otherwise the stream is open only for the AOF, if at all.
+     */
+    public boolean streamKept;
+
+    /** The backlog state last reported by the replication verticle. */
+    public BacklogState backlog = BacklogState.NONE;
+
+    /**
+     * Whether this node has synced with a master or has been a master itself. False on a new replica until its first
+     * sync.
+     */
+    public boolean isSettled;
+
+    /** INFO master_failover_state: no-failover, waiting-for-sync or failover-in-progress. */
+    public String failoverState = "no-failover";
+
+    /** The master's command that this replica could not apply. Null unless the replica still needs its full sync. */
+    public @Nullable String rejectedCommand;
+
+    private long lostWrites;
+    private int lostFiles;
+    private String lastLostFile = "";
+
+    private SyncCounts counted = new SyncCounts(0, 0, 0);
+    private SyncCounts countedBefore = counted;
+
+    private final Map<Long, ReplicaProgress> replicas = new LinkedHashMap<>();
+
+    /** Returns a new replication ID: 40 random hexadecimal characters. */
+    public static String newReplid() {
+        byte[] random = new byte[20];
+        RANDOM.nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    // ------------------------------------------------------------------ identity
+
+    /** Returns the current replication ID. */
+    public String replid() {
+        return replid;
+    }
+
+    /** Returns the replication ID from before the last promotion, or 40 zeros. */
+    public String replid2() {
+        return replid2;
+    }
+
+    /** Returns the offset up to which {@link #replid2} is valid, or -1. */
+    public long secondOffset() {
+        return secondOffset;
+    }
+
+    /** Returns the replication IDs combined with the given offset. */
+    public StreamIdentity identity(long offset) {
+        return new StreamIdentity(replid, replid2, secondOffset, offset);
+    }
+
+    /** Starts a new replication history and forgets the old IDs. */
+    public void renew() {
+        replid = newReplid();
+        replid2 = StreamIdentity.NO_REPLID;
+        secondOffset = -1;
+    }
+
+    /** Switches to a new replication ID at the offset, keeping the old one as {@link #replid2}. Used on promotion. */
+    public void shift(long offset, String newReplid) {
+        replid2 = replid;
+        secondOffset = offset + 1;
+        replid = newReplid;
+    }
+
+    /** Adopts a master's replication ID after a full sync. */
+    public void adopt(String newReplid) {
+        replid = newReplid;
+        replid2 = StreamIdentity.NO_REPLID;
+        secondOffset = -1;
+        emptied = false;
+        rejectedCommand = null;
+    }
+
+    /**
+     * Records that the data was flushed to make space for a full sync, which invalidates the replication ID and offset.
+     */
+    public void empty() {
+        renew();
+        emptied = true;
+    }
+
+    /** Returns whether this replica has flushed its data for a full sync that has not completed. */
+    public boolean isEmptied() {
+        return emptied;
+    }
+
+    /** Restores the replication IDs from an RDB file or in a test. */
+    public void restore(String newReplid, String newReplid2, long newSecondOffset) {
+        replid = newReplid;
+        replid2 = newReplid2;
+        secondOffset = newSecondOffset;
+    }
+
+    // ------------------------------------------------------------------ role
+
+    /** Returns whether this server is a replica and its role has not changed since the given term. */
+    public boolean isReplicaIn(long givenTerm) {
+        return term == givenTerm && isReplica();
+    }
+
+    /** Returns the term, which increases with every role change. */
+    public long term() {
+        return term;
+    }
+
+    public boolean isReplica() {
+        return masterHost != null;
+    }
+
+    /** Returns the master's host, or null on a master. */
+    public @Nullable String masterHost() {
+        return masterHost;
+    }
+
+    /** Returns the master's port, or 0 on a master. */
+    public int masterPort() {
+        return masterPort;
+    }
+
+    /** Becomes a replica of the given master and starts a new term. */
+    public void follow(String host, int port) {
+        term++;
+        masterSocket = null;
+        masterHost = host;
+        masterPort = port;
+        link = LinkState.CONNECT;
+        linkDownSinceMillis = 0;
+        lastIoMillis = 0;
+    }
+
+    /** Becomes a master and starts a new term. */
+    public void lead() {
+        term++;
+        isSettled = true;
+        masterSocket = null;
+        masterHost = null;
+        masterPort = 0;
+        emptied = false;
+        rejectedCommand = null;
+    }
+
+    // ------------------------------------------------------------------ sync statistics
+
+    /** Stores the replication verticle's sync counts since startup. */
+    public void counted(SyncCounts sinceStart) {
+        counted = sinceStart;
+    }
+
+    /** Resets the sync counts (CONFIG RESETSTAT). */
+    public void resetCounts() {
+        countedBefore = counted;
+    }
+
+    /** Returns the full and partial sync counts since the last {@link #resetCounts}. */
+    public SyncCounts counts() {
+        return new SyncCounts(
+                counted.full() - countedBefore.full(),
+                counted.partialOk() - countedBefore.partialOk(),
+                counted.partialErr() - countedBefore.partialErr());
+    }
+
+    // ------------------------------------------------------------------ lost writes
+
+    /** Records that writes which a new master lacks were saved to a file. */
+    public void lost(LostWrites writes) {
+        lostWrites += writes.writes();
+        lostFiles++;
+        lastLostFile = writes.file();
+    }
+
+    /** Returns the number of lost writes since startup. */
+    public long lostWrites() {
+        return lostWrites;
+    }
+
+    /** Returns the number of lost-write files since startup. */
+    public int lostFiles() {
+        return lostFiles;
+    }
+
+    /** Returns the most recent lost-write file, or an empty string. */
+    public String lastLostFile() {
+        return lastLostFile;
+    }
+
+    // ------------------------------------------------------------------ replicas
+
+    /** Returns the connected replicas by client ID, in connection order. */
+    public Map<Long, ReplicaProgress> replicas() {
+        return replicas;
+    }
+
+    /**
+     * Returns the number of online replicas whose last acknowledgement is within the maximum lag
+     * (min-replicas-max-lag). Like Redis, it compares whole seconds, so that a one-second limit works with
+     * acknowledgements sent once a second.
+     */
+    public int goodReplicas(long nowMillis, long lagMillisMax) {
+        int good = 0;
+        for (ReplicaProgress replica : replicas.values()) {
+            if (replica.status() == ReplicaStatus.ONLINE
+                    && nowMillis / 1000 - replica.ackMillis() / 1000 <= lagMillisMax / 1000) {
+                good++;
+            }
+        }
+        return good;
+    }
+
+    /** Returns the number of online replicas that have acknowledged the offset. */
+    public int replicasAt(long offset) {
+        return count(replica -> replica.ackOffset() >= offset);
+    }
+
+    /** Returns the number of online replicas that have fsynced their AOF up to the offset. */
+    public int replicasSavedAt(long offset) {
+        return count(replica -> replica.savedOffset() >= offset);
+    }
+
+    private int count(Predicate<ReplicaProgress> isThere) {
+        int reached = 0;
+        for (ReplicaProgress replica : replicas.values()) {
+            if (replica.status() == ReplicaStatus.ONLINE && isThere.test(replica)) {
+                reached++;
+            }
+        }
+        return reached;
+    }
+}

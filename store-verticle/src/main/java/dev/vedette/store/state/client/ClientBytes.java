@@ -1,0 +1,91 @@
+package dev.vedette.store.state.client;
+
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.session.Session;
+
+/**
+ * Tracks the memory held on behalf of clients. All clients are measured ten times a second, and one that has grown in
+ * between is recounted after its commands. Thread: the event loop.
+ */
+public final class ClientBytes {
+
+    /** Approximate fixed overhead per client: its session, connection and table entries. */
+    public static final int FIXED_BYTES = 1024;
+
+    /** A client's peak reply size is reset after it has been idle for this long. */
+    private static final long PEAK_MILLIS = 5000;
+
+    private final ClientRegistry clients;
+    private final ServerClock clock;
+    private long total;
+    private long trackedOutput;
+    private long measuredMillis;
+
+    public ClientBytes(ClientRegistry clients, ServerClock clock) {
+        this.clients = clients;
+        this.clock = clock;
+    }
+
+    /**
+     * Returns the client's memory usage: unsent replies, unexecuted requests, and state for MULTI, WATCH,
+     * subscriptions, blocking and tracking.
+     */
+    public static long of(Session session) {
+        return FIXED_BYTES
+                + session.replies().heldBytes()
+                + session.connection().heldOutputBytes()
+                + session.connection().heldInputBytes()
+                + (session.transaction == null ? 0 : session.transaction.heldBytes())
+                + (session.watched == null ? 0 : session.watched.heldBytes)
+                + (session.subscriptions == null ? 0 : session.subscriptions.heldBytes)
+                + (session.waiting == null ? 0 : session.waiting.heldBytes())
+                + (session.tracking == null ? 0 : session.tracking.heldBytes());
+    }
+
+    private static long trackedOutputOf(Session session) {
+        return session.tracking == null
+                ? 0
+                : session.replies().heldBytes() + session.connection().heldOutputBytes();
+    }
+
+    /** Returns the total for all clients. */
+    public long total() {
+        return total;
+    }
+
+    /** Returns the part of {@link #total} that is output for clients with CLIENT TRACKING on. */
+    public long trackedOutput() {
+        return trackedOutput;
+    }
+
+    /** Returns the time of the last {@link #measure}, in Unix milliseconds. */
+    public long measuredMillis() {
+        return measuredMillis;
+    }
+
+    /** Remeasures all clients. */
+    public void measure() {
+        total = 0;
+        trackedOutput = 0;
+        long now = clock.nowMillis();
+        for (Session session : clients.all()) {
+            if (now - session.lastInteractionMillis > PEAK_MILLIS) {
+                session.replies().resetPeak();
+            }
+            session.counted.total = of(session);
+            session.counted.trackedOutput = trackedOutputOf(session);
+            total += session.counted.total;
+            trackedOutput += session.counted.trackedOutput;
+        }
+        measuredMillis = now;
+    }
+
+    /** Records a client's current usage and updates the totals. */
+    public void count(Session session, long bytes) {
+        total += bytes - session.counted.total;
+        session.counted.total = bytes;
+        long trackedNow = Math.min(bytes, trackedOutputOf(session));
+        trackedOutput += trackedNow - session.counted.trackedOutput;
+        session.counted.trackedOutput = trackedNow;
+    }
+}

@@ -1,0 +1,40 @@
+package dev.vedette.store.state.client;
+
+import dev.vedette.store.state.gate.CommitRounds;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.session.Session;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** The connected clients, and the tables of their watches, waits, subscriptions and pauses. */
+public final class ClientState {
+
+    public final ClientRegistry registry = new ClientRegistry();
+    public final Watches watches = new Watches();
+    public final KeyWaits keyWaits = new KeyWaits();
+    public final CommitRounds commits = new CommitRounds();
+    public final PubSub pubSub = new PubSub(commits);
+    /** Clients that sent MONITOR. */
+    public final Set<Session> monitors = new LinkedHashSet<>();
+
+    public final Tracking tracking;
+    public final Pauses pauses;
+    public final Migrations migrations;
+    public final HeldSlots heldSlots;
+
+    public ClientState(ServerClock clock, Settings settings) {
+        tracking = new Tracking(registry, clock, settings, commits);
+        pauses = new Pauses(clock, registry);
+        migrations = new Migrations(pauses);
+        heldSlots = new HeldSlots(pauses);
+    }
+
+    /** Removes the client's watches, subscriptions, tracking and monitoring. */
+    public void release(Session session) {
+        watches.unwatch(session);
+        pubSub.remove(session);
+        tracking.disable(session);
+        monitors.remove(session);
+    }
+}

@@ -1,0 +1,218 @@
+package dev.vedette.store.state.client;
+
+import dev.vedette.store.state.gate.CommitRounds;
+import dev.vedette.store.state.session.ByteKey;
+import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Subscriptions;
+import dev.vedette.syntax.Glob;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks subscriptions and delivers published messages. */
+public final class PubSub {
+
+    private static final byte[] HELLO = "__sentinel__:hello".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MESSAGE = "message".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PATTERN_MESSAGE = "pmessage".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] SHARD_MESSAGE = "smessage".getBytes(StandardCharsets.US_ASCII);
+
+    /** Approximate bookkeeping overhead per subscription, excluding the channel name. */
+    private static final int SUBSCRIPTION_BYTES = 250;
+
+    /** With at least this many receivers, each I/O loop gets one shared message instead of a copy per receiver. */
+    private static final int SHARED_RECEIVERS_MIN = 8;
+    /** Longer messages need no sharing, because reply buffers already reference them without copying. */
+    private static final int SHARED_BYTES_MAX = 256 * 1024;
+
+    private final Map<ByteKey, Set<Session>> channels = new LinkedHashMap<>();
+    private final Map<ByteKey, Set<Session>> patterns = new LinkedHashMap<>();
+    private final Map<ByteKey, Set<Session>> shardChannels = new LinkedHashMap<>();
+    private final Replies encoded = new Replies();
+    private final CommitRounds commits;
+
+    PubSub(CommitRounds commits) {
+        this.commits = commits;
+    }
+
+    /** The three kinds of subscription. */
+    public enum Kind {
+        CHANNEL("subscribe", "unsubscribe"),
+        PATTERN("psubscribe", "punsubscribe"),
+        SHARD("ssubscribe", "sunsubscribe");
+
+        final String on;
+        final String off;
+
+        Kind(String on, String off) {
+            this.on = on;
+            this.off = off;
+        }
+    }
+
+    /** Returns all channels of the kind, with their subscribers. */
+    public Map<ByteKey, Set<Session>> all(Kind kind) {
+        return switch (kind) {
+            case CHANNEL -> channels;
+            case PATTERN -> patterns;
+            case SHARD -> shardChannels;
+        };
+    }
+
+    /** Returns the session's subscriptions of the kind. */
+    public static Set<ByteKey> of(Session session, Kind kind) {
+        return session.subscriptions == null ? Set.of() : of(session.subscriptions, kind);
+    }
+
+    private static Set<ByteKey> of(Subscriptions own, Kind kind) {
+        return switch (kind) {
+            case CHANNEL -> own.channels;
+            case PATTERN -> own.patterns;
+            case SHARD -> own.shardChannels;
+        };
+    }
+
+    /** Subscribes the client and sends the confirmation. */
+    public void subscribe(Session session, Kind kind, byte[] channel) {
+        ByteKey key = new ByteKey(channel);
+        if (session.subscriptions == null) {
+            session.subscriptions = new Subscriptions();
+        }
+        Subscriptions own = session.subscriptions;
+        if (of(own, kind).add(key)) {
+            all(kind).computeIfAbsent(key, k -> new LinkedHashSet<>()).add(session);
+            own.heldBytes += SUBSCRIPTION_BYTES + key.heldBytes();
+        }
+        confirm(session, kind, kind.on, channel);
+    }
+
+    /** Unsubscribes the client and sends the confirmation. */
+    public void unsubscribe(Session session, Kind kind, byte[] channel) {
+        forget(session, kind, new ByteKey(channel));
+        confirm(session, kind, kind.off, channel);
+    }
+
+    /** Unsubscribes a client that has not asked for it, and notifies the client. */
+    public void endSubscription(Session session, Kind kind, byte[] channel) {
+        forget(session, kind, new ByteKey(channel));
+        encoded.clear();
+        encoded.array(3);
+        encoded.bulk(kind.off);
+        encoded.bulk(channel);
+        encoded.integer(countShown(session, kind));
+        session.replies().message(encoded.toBytes(), 0, encoded.length());
+        session.push();
+    }
+
+    /**
+     * Removes all the client's subscriptions of the kind and confirms each. If there are none, sends one confirmation
+     * with a null channel.
+     */
+    public void unsubscribeAll(Session session, Kind kind) {
+        Set<ByteKey> own = of(session, kind);
+        if (own.isEmpty()) {
+            confirm(session, kind, kind.off, null);
+            return;
+        }
+        for (ByteKey key : own.toArray(new ByteKey[0])) {
+            unsubscribe(session, kind, key.bytes());
+        }
+    }
+
+    /** Removes all the client's subscriptions without confirmations. */
+    public void remove(Session session) {
+        for (Kind kind : Kind.values()) {
+            for (ByteKey key : of(session, kind).toArray(new ByteKey[0])) {
+                forget(session, kind, key);
+            }
+        }
+    }
+
+    private void forget(Session session, Kind kind, ByteKey key) {
+        Subscriptions own = session.subscriptions;
+        if (own != null && of(own, kind).remove(key)) {
+            own.heldBytes -= SUBSCRIPTION_BYTES + key.heldBytes();
+            if (own.heldBytes == 0) {
+                session.subscriptions = null;
+            }
+            Set<Session> sessions = all(kind).get(key);
+            if (sessions != null && sessions.remove(session) && sessions.isEmpty()) {
+                all(kind).remove(key);
+            }
+        }
+    }
+
+    private void confirm(Session session, Kind kind, String word, byte @Nullable [] channel) {
+        Replies out = session.replies();
+        boolean muted = out.isMuted();
+        out.setMuted(false);
+        out.push(3);
+        out.bulk(word);
+        if (channel == null) {
+            out.nil();
+        } else {
+            out.bulk(channel);
+        }
+        out.integer(countShown(session, kind));
+        out.setMuted(muted);
+    }
+
+    private static int countShown(Session session, Kind kind) {
+        return kind == Kind.SHARD
+                ? of(session, kind).size()
+                : of(session, Kind.CHANNEL).size() + of(session, Kind.PATTERN).size();
+    }
+
+    /**
+     * Delivers a message to the subscribers of the channel and of matching patterns. Returns the number of receivers.
+     */
+    public int publish(byte[] channel, byte[] message) {
+        int receivers = deliver(channels, MESSAGE, channel, message);
+        for (Map.Entry<ByteKey, Set<Session>> entry : patterns.entrySet()) {
+            byte[] pattern = entry.getKey().bytes();
+            if (Glob.matches(pattern, channel, false)) {
+                receivers += send(entry.getValue(), PATTERN_MESSAGE, pattern, channel, message);
+            }
+        }
+        return receivers;
+    }
+
+    /** Delivers a message to the subscribers of a shard channel. Returns the number of receivers. */
+    public int publishShard(byte[] channel, byte[] message) {
+        return deliver(shardChannels, SHARD_MESSAGE, channel, message);
+    }
+
+    private int deliver(Map<ByteKey, Set<Session>> to, byte[] word, byte[] channel, byte[] message) {
+        Set<Session> sessions = to.isEmpty() ? null : to.get(new ByteKey(channel));
+        return sessions == null ? 0 : send(sessions, word, channel, message);
+    }
+
+    /** Sends a message to all receivers, encoding it only once. */
+    private int send(Set<Session> receivers, byte[]... parts) {
+        encoded.clear();
+        encoded.array(parts.length);
+        for (byte[] part : parts) {
+            encoded.bulk(part);
+        }
+        byte[] shared = receivers.size() >= SHARED_RECEIVERS_MIN && encoded.length() <= SHARED_BYTES_MAX
+                ? encoded.toBytes()
+                : null;
+        // Sentinels need their hello messages most while the master cannot commit.
+        boolean held = commits.isEnabled() && !Arrays.equals(parts[parts.length - 2], HELLO);
+        for (Session session : receivers) {
+            if (held) {
+                commits.await(session);
+            }
+            if (shared == null || !session.connection().share(shared)) {
+                session.replies().message(encoded.buffer(), 0, encoded.length());
+            }
+            session.push();
+        }
+        return receivers.size();
+    }
+}

@@ -1,0 +1,48 @@
+package dev.vedette.store.state.dataset;
+
+import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.state.change.AckRequests;
+import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.change.ControlState;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.disk.AppendOnlyState;
+import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.gate.ReplyGate;
+import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.stats.ServerStats;
+
+/** The keys, the stream of their changes, and how far that stream is replicated and persisted. */
+public final class Dataset {
+
+    public final Keyspace keyspace;
+    public final ChangeStream changes;
+    public final KeyChanges keyChanges;
+    public final ReplicationState replication = new ReplicationState();
+    public final ControlState control = new ControlState();
+    public final AckRequests ackRequests;
+    public final ReplyGate gate;
+    /** The state of RDB saving and of loading. */
+    public final PersistenceState persistence = new PersistenceState();
+
+    public final AppendOnlyState appendOnly = new AppendOnlyState();
+
+    public Dataset(Keyspace keyspace, ChangeStream changes, ClientState clients, Settings settings, ServerStats stats) {
+        this.keyspace = keyspace;
+        this.changes = changes;
+        gate = new ReplyGate(changes, clients.commits);
+        gate.addReader(appendOnly);
+        ackRequests = new AckRequests(replication, changes);
+        keyChanges = new KeyChanges(
+                clients.watches, clients.keyWaits, clients.tracking, clients.pubSub, changes, settings, stats);
+        keyspace.setListener(keyChanges);
+    }
+
+    /** Deletes all keys and notifies watching, tracking and blocked clients. */
+    public void deleteAllKeys() {
+        for (int i = 0; i < keyspace.databaseCount(); i++) {
+            keyChanges.reloaded(keyspace.database(i));
+            keyspace.database(i).clear();
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package dev.vedette.store.state.memory;
+
+import dev.vedette.store.state.client.ClientBytes;
+import dev.vedette.store.state.client.ClientLine;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.ServerStats;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Evicts clients, largest first, when their combined memory exceeds {@code maxmemory-clients} or a built-in limit of at
+ * most a quarter of the heap.
+ *
+ * <p>A client is also checked after its commands and whenever it is sent output, so that it cannot fill the heap
+ * between two periodic measurements ({@link ClientBytes}). Thread: the event loop.
+ */
+public final class ClientMemory {
+
+    /** Lower bound on the limit, as in Redis. A smaller limit would evict even the client that tries to raise it. */
+    private static final long LIMIT_BYTES_MIN = 128 * 1024;
+
+    /** Smaller changes in a client's usage are left to the next periodic measurement. */
+    private static final int RECOUNT_BYTES_MIN = 16 * 1024;
+
+    private final ClientRegistry clients;
+    private final ClientBytes bytes;
+    private final MemoryHeadroom room;
+    private final Settings settings;
+    private final ServerStats stats;
+    private final ServerClock clock;
+    private final System.Logger log;
+    /** Whether the next check must run eviction even if its client's usage is unchanged. */
+    private boolean evictionDue;
+
+    ClientMemory(
+            ClientRegistry clients,
+            ClientBytes bytes,
+            MemoryHeadroom room,
+            Settings settings,
+            ServerStats stats,
+            ServerClock clock,
+            System.Logger log) {
+        this.clients = clients;
+        this.bytes = bytes;
+        this.room = room;
+        this.settings = settings;
+        this.stats = stats;
+        this.clock = clock;
+        this.log = log;
+    }
+
+    /** Called when maxmemory or maxmemory-clients changes. */
+    public void limitChanged() {
+        evictionDue = true;
+    }
+
+    /** Returns the memory held by all clients. */
+    public long totalBytes() {
+        return bytes.total();
+    }
+
+    /** Remeasures all clients. */
+    public void measure() {
+        bytes.measure();
+    }
+
+    /** Updates the client's usage and evicts clients if a limit is exceeded. Must not be called during a command. */
+    public void check(Session session) {
+        long now = ClientBytes.of(session);
+        long more = now - session.counted.total;
+        if (more > RECOUNT_BYTES_MIN || more < -RECOUNT_BYTES_MIN || evictionDue) {
+            evictionDue = false;
+            bytes.count(session, now);
+            evict();
+        }
+    }
+
+    /** Removes a disconnected client from the totals. */
+    public void forget(Session session) {
+        bytes.count(session, 0);
+    }
+
+    // ------------------------------------------------------------------ limits
+
+    private long limitBytes() {
+        long configured = configuredBytes();
+        long heap = room.clientBytesMax();
+        return configured == 0 ? heap : Math.min(configured, heap);
+    }
+
+    /** Returns {@code maxmemory-clients} in bytes, or 0 for no limit. */
+    private long configuredBytes() {
+        long value = settings.maxMemoryClients;
+        long limit = value < 0 ? settings.maxMemoryBytes / 100 * -value : value;
+        return limit == 0 ? 0 : Math.max(limit, LIMIT_BYTES_MIN);
+    }
+
+    /**
+     * Returns how many unsent reply bytes the client may have before its commands are paused (backpressure). Slow
+     * readers share half of the client memory budget, so that many more still fit at the minimum allowance without
+     * being evicted. Recounts the client immediately, because many other clients may be served before its replies are
+     * flushed.
+     */
+    public long unreadBytesMax(Session session, long most) {
+        bytes.count(session, ClientBytes.of(session));
+        evictionDue = true;
+        long left = room.clientBytesMax() / 2 - bytes.total() + session.counted.total;
+        return Math.clamp(left - left / 4, LIMIT_BYTES_MIN, most);
+    }
+
+    /** Returns whether there is enough memory to receive an argument of this length. */
+    public boolean hasRoomFor(long length) {
+        return bytes.total() + length <= room.clientBytesMax() && room.hasRoomFor(length);
+    }
+
+    // ------------------------------------------------------------------ eviction
+
+    /** Disconnects the largest clients until the total is within the limits. */
+    public void evict() {
+        if (bytes.total() <= limitBytes()) {
+            return;
+        }
+        measure();
+        long configured = configuredBytes();
+        if (configured != 0) {
+            evict(configured, false);
+        }
+        // A full heap would kill the server, so CLIENT NO-EVICT is honored only if evicting the other clients frees
+        // enough.
+        long heap = room.clientBytesMax();
+        boolean othersHoldEnough = evictableBytes() >= bytes.total() - heap;
+        evict(heap, !othersHoldEnough);
+        evict(heap, othersHoldEnough);
+    }
+
+    private long evictableBytes() {
+        long sum = 0;
+        for (Session session : clients.all()) {
+            sum += session.options.noEvict ? 0 : session.counted.total;
+        }
+        return sum;
+    }
+
+    private void evict(long limit, boolean spared) {
+        if (bytes.total() <= limit) {
+            return;
+        }
+        List<Session> largest = new ArrayList<>();
+        for (Session session : clients.all()) {
+            if (session.kind == Session.Kind.NORMAL && session.options.noEvict == spared) {
+                largest.add(session);
+            }
+        }
+        largest.sort(Comparator.comparingLong((Session session) -> session.counted.total)
+                .reversed());
+        for (int i = 0; i < largest.size() && bytes.total() > limit; i++) {
+            Session session = largest.get(i);
+            log.log(Level.INFO, "Evicting client: " + ClientLine.of(session, clock.nowMillis()));
+            stats.evictedClients++;
+            session.closing = true;
+            session.connection().closeNow();
+            forget(session);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.vedette.store.state.memory;
+
+import dev.vedette.store.keyspace.Database;
+import dev.vedette.store.keyspace.EvictionPool;
+import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.stats.LatencyMonitor;
+import dev.vedette.store.state.stats.ServerStats;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps memory usage ({@link MemoryUse#usedBytes}) below maxmemory. Before each command, it evicts keys according to
+ * the policy until usage is within the limit or the time budget (maxmemory-eviction-tenacity) runs out. A timer then
+ * continues the work between commands.
+ *
+ * <p>Each eviction is propagated as a DEL or UNLINK, separately from the command that triggered it. A replica evicts
+ * only if replica-ignore-maxmemory is off. Nothing is evicted while data is loading or clients are paused. Thread: the
+ * event loop.
+ */
+public final class Eviction {
+
+    private static final int KEYS_PER_CLOCK_CHECK = 16;
+
+    private final Instance instance;
+    private final Dataset dataset;
+    private final ClientState clients;
+    private final MemoryUse memoryUse;
+    private final ServerStats stats;
+    private final LatencyMonitor latency;
+    private final EvictionPool pool = new EvictionPool();
+    private boolean continuationScheduled;
+
+    public Eviction(
+            Instance instance,
+            Dataset dataset,
+            ClientState clients,
+            MemoryUse memoryUse,
+            ServerStats stats,
+            LatencyMonitor latency) {
+        this.instance = instance;
+        this.dataset = dataset;
+        this.clients = clients;
+        this.memoryUse = memoryUse;
+        this.stats = stats;
+        this.latency = latency;
+    }
+
+    /**
+     * Evicts keys if usage exceeds maxmemory. Call between commands, and only if maxmemory is set.
+     *
+     * @return false if the limit is exceeded and nothing more can be evicted, so commands that need memory must be
+     *     rejected
+     */
+    public boolean evictIfNeeded() {
+        if (!mayEvict()) {
+            return true;
+        }
+        long excess = memoryUse.excessBytes(instance.settings.maxMemoryBytes);
+        boolean evicts = instance.settings.evictionPolicy.evicts() && !isImporting();
+        boolean room = excess == 0 || evicts && evict(excess);
+        stats.noteEviction(excess > 0 && (!room || continuationScheduled), instance.clock.nowMillis());
+        return room;
+    }
+
+    private boolean isImporting() {
+        return instance.settings.importMode && !dataset.replication.isReplica();
+    }
+
+    private boolean mayEvict() {
+        return !dataset.persistence.isLoading()
+                && !clients.pauses.isActive()
+                && !(dataset.replication.isReplica() && instance.settings.replicaIgnoreMaxMemory);
+    }
+
+    /**
+     * Evicts {@code excess} bytes, continuing later if time runs out. Returns false if there are too few evictable
+     * keys.
+     */
+    private boolean evict(long excess) {
+        long start = System.nanoTime();
+        long nanosMax = nanosMax(instance.settings.evictionTenacity);
+        long freed = 0;
+        int keys = 0;
+        boolean found = true;
+        while (freed < excess && found) {
+            EvictionPool.Victim victim =
+                    pool.next(dataset.keyspace, instance.settings.evictionPolicy, instance.settings.maxMemorySamples);
+            found = victim != null;
+            if (victim != null) {
+                freed += remove(victim);
+                if (++keys % KEYS_PER_CLOCK_CHECK == 0 && System.nanoTime() - start > nanosMax) {
+                    scheduleContinuation();
+                    break;
+                }
+            }
+        }
+        // Evictions are independent, so they are not wrapped in MULTI/EXEC.
+        dataset.changes.endUnit(false);
+        clients.tracking.sendPendingBetweenCommands();
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        latency.add("eviction-cycle", millis, instance.clock.nowMillis());
+        return found;
+    }
+
+    private long remove(EvictionPool.Victim victim) {
+        Database database = victim.database();
+        byte[] key = victim.key();
+        long before = database.dataBytes();
+        long largeBefore = dataset.keyspace.largeValuesRemoved();
+        database.remove(key, 0, key.length);
+        if (instance.settings.lazyfreeLazyEviction) {
+            stats.lazyFreedObjects += dataset.keyspace.largeValuesRemoved() - largeBefore;
+        }
+        long freed = before - database.dataBytes();
+        dataset.keyChanges.evicted(database, key);
+        return freed;
+    }
+
+    /**
+     * Returns the time budget per eviction cycle. It grows linearly to 0.5 ms at tenacity 10, then exponentially; 100
+     * means no limit.
+     */
+    static long nanosMax(int tenacity) {
+        if (tenacity <= 10) {
+            return tenacity * 50_000L;
+        }
+        return tenacity < 100 ? (long) (500_000 * Math.pow(1.15, tenacity - 10)) : Long.MAX_VALUE;
+    }
+
+    private void scheduleContinuation() {
+        if (!continuationScheduled) {
+            continuationScheduled = true;
+            instance.clock.after(1, this::continueEviction);
+        }
+    }
+
+    private void continueEviction() {
+        continuationScheduled = false;
+        if (instance.settings.maxMemoryBytes > 0) {
+            instance.clock.tick();
+            evictIfNeeded();
+        }
+    }
+
+    /**
+     * Called after CONFIG SET changes maxmemory. Schedules eviction, and logs a warning if usage exceeds the new limit.
+     */
+    public void limitChanged() {
+        long limit = instance.settings.maxMemoryBytes;
+        if (limit == 0) {
+            return;
+        }
+        long excess = memoryUse.excessBytes(limit);
+        if (excess > 0) {
+            instance.log.log(
+                    System.Logger.Level.WARNING,
+                    "The new maxmemory (" + limit + " bytes) is below the current usage (" + (limit + excess)
+                            + " bytes). Depending on maxmemory-policy, keys will be evicted or writes rejected.");
+        }
+        scheduleContinuation();
+    }
+}

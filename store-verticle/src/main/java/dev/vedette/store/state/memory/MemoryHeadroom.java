@@ -1,0 +1,106 @@
+package dev.vedette.store.state.memory;
+
+import dev.vedette.store.platform.machine.MemoryBounds;
+import dev.vedette.store.state.instance.ServerClock;
+import java.lang.System.Logger.Level;
+
+/**
+ * Tracks how much data and clients can still grow before the process runs out of memory, independently of {@code
+ * maxmemory}. When no headroom is left, commands that need memory are rejected. Thread: the event loop.
+ */
+public final class MemoryHeadroom {
+
+    private static final int CLIENT_SHARE = 4;
+    private static final int CLIENT_SHARE_MIN = 16;
+    /**
+     * While headroom is ample, it is remeasured only after a number of command bytes within these bounds, with each
+     * command charged a fixed extra amount. A fast command allocates at most a megabyte, so the commands between two
+     * checks cannot use more than a quarter of the headroom.
+     */
+    private static final int CHECK_INTERVAL_BYTES_MIN = 64 << 10;
+
+    private static final int CHECK_INTERVAL_BYTES_MAX = 1 << 20;
+    private static final int CHECK_INTERVAL_DIVISOR = 4096;
+
+    private static final int BYTES_OF_COMMAND = 1024;
+
+    private static final long LOG_MILLIS = 60_000;
+
+    private final MemoryUse memory;
+    private final ServerClock clock;
+    private final System.Logger log;
+    private long leftBytes = Long.MAX_VALUE;
+    private int bytesUntilCheck;
+    private long loggedMillis;
+
+    MemoryHeadroom(MemoryUse memory, ServerClock clock, System.Logger log) {
+        this.memory = memory;
+        this.clock = clock;
+        this.log = log;
+    }
+
+    /** For tests: overrides the process's memory limits. */
+    public void setBounds(MemoryBounds newBounds) {
+        memory.bounds = newBounds;
+        measure();
+    }
+
+    /**
+     * Returns whether commands that need memory must be rejected. Cheap while headroom is ample.
+     *
+     * @param commandBytes the length of the current command
+     */
+    public boolean isFull(int commandBytes) {
+        bytesUntilCheck -= BYTES_OF_COMMAND + Math.min(commandBytes, CHECK_INTERVAL_BYTES_MAX);
+        if (bytesUntilCheck <= 0) {
+            measure();
+            if (leftBytes <= 0) {
+                logFull();
+            }
+        }
+        return leftBytes <= 0;
+    }
+
+    /** Returns whether a single allocation of this size fits. */
+    public boolean hasRoomFor(long bytes) {
+        measure();
+        return bytes < leftBytes;
+    }
+
+    /** Forces a check before the next command. Called after a slow command, which may have allocated a lot. */
+    public void measureBeforeNextCommand() {
+        bytesUntilCheck = 0;
+    }
+
+    /** Remeasures the headroom. */
+    public void measure() {
+        leftBytes = memory.leftBytes();
+        bytesUntilCheck = leftBytes < memory.bounds.heapBytes() / 4
+                ? 0
+                : Math.clamp(leftBytes / CHECK_INTERVAL_DIVISOR, CHECK_INTERVAL_BYTES_MIN, CHECK_INTERVAL_BYTES_MAX);
+    }
+
+    /**
+     * Returns the memory budget for all clients: a quarter of the heap, reduced to as little as 1/16 when data fills
+     * the heap.
+     */
+    public long clientBytesMax() {
+        long heap = memory.bounds.heapBytes();
+        long besideData = heap - heap / 8 - memory.heapDataBytes();
+        return Math.clamp(besideData, heap / CLIENT_SHARE_MIN, heap / CLIENT_SHARE);
+    }
+
+    private void logFull() {
+        long now = clock.nowMillis();
+        if (now - loggedMillis > LOG_MILLIS) {
+            loggedMillis = now;
+            log.log(
+                    Level.WARNING,
+                    "Memory is nearly full, so writes are rejected. Data and clients use "
+                            + (memory.onHeapBytes() >> 20)
+                            + " MB on the heap and " + (memory.offHeapBytes() >> 20) + " MB off-heap; the limits are "
+                            + memory.bounds + ". Set maxmemory with an eviction policy, or give the server more memory"
+                            + " (for the heap: -Xmx in VEDETTE_JAVA_OPTS).");
+        }
+    }
+}

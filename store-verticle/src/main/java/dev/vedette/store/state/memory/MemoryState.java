@@ -1,0 +1,25 @@
+package dev.vedette.store.state.memory;
+
+import dev.vedette.store.state.client.ClientBytes;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.stats.ServerStats;
+import java.util.function.Consumer;
+
+/** The memory accounting of one server. */
+public final class MemoryState {
+
+    public final MemoryUse usage;
+    public final MemoryHeadroom headroom;
+    public final ClientMemory clients;
+    /** Notified when serving a client throws an OutOfMemoryError. */
+    public Consumer<OutOfMemoryError> outOfMemory = error -> {};
+
+    public MemoryState(Instance instance, Dataset dataset, ClientRegistry registry, ServerStats stats) {
+        ClientBytes bytes = new ClientBytes(registry, instance.clock);
+        usage = new MemoryUse(dataset.keyspace, bytes, dataset.changes, dataset.replication, stats, instance.config);
+        headroom = new MemoryHeadroom(usage, instance.clock, instance.log);
+        clients = new ClientMemory(registry, bytes, headroom, instance.settings, stats, instance.clock, instance.log);
+    }
+}

@@ -1,0 +1,186 @@
+package dev.vedette.store.state.memory;
+
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.platform.machine.MemoryBounds;
+import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.client.ClientBytes;
+import dev.vedette.store.state.stats.ServerStats;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Computes this node's memory usage for INFO, MEMORY STATS and maxmemory, without scanning the data.
+ *
+ * <p>As in Redis, used memory consists of data, client buffers and replication buffers. JVM heap usage would be
+ * unsuitable, because it includes garbage, which would cause needless eviction. {@link #heapUsedBytes} and {@link
+ * #residentBytes} report the whole process.
+ */
+public final class MemoryUse {
+
+    private static final long PAGE_BYTES = 4096;
+    private static final long SYSTEM_BYTES = readSystemBytes();
+
+    /** The nominal usage of an empty server: roughly its tables, counters and settings. */
+    private static final long STARTUP_BYTES = 1 << 20;
+
+    private final Keyspace keyspace;
+    private final ClientBytes clients;
+    private final ChangeStream changes;
+    private final ReplicationState replication;
+    private final ServerStats stats;
+    private final ServerConfig config;
+    MemoryBounds bounds = MemoryBounds.ofProcess();
+
+    MemoryUse(
+            Keyspace keyspace,
+            ClientBytes clients,
+            ChangeStream changes,
+            ReplicationState replication,
+            ServerStats stats,
+            ServerConfig config) {
+        this.keyspace = keyspace;
+        this.clients = clients;
+        this.changes = changes;
+        this.replication = replication;
+        this.stats = stats;
+        this.config = config;
+    }
+
+    /** Returns used_memory, and updates the peak. */
+    public long usedBytes() {
+        long used = STARTUP_BYTES + keyspace.dataBytes() + clientBytes() + replicationBytes();
+        stats.peakMemoryBytes = Math.max(stats.peakMemoryBytes, used);
+        return used;
+    }
+
+    /**
+     * Returns the bytes by which usage exceeds the limit, or 0. Replica output beyond the backlog and output for
+     * tracking clients are excluded: each eviction adds to those buffers, so counting them would create a feedback
+     * loop.
+     */
+    public long excessBytes(long limit) {
+        if (usedBytes() <= limit) {
+            return 0;
+        }
+        if (usedBytes() - clientBytes() <= limit && clients.measuredMillis() != keyspace.wallMillis()) {
+            // Remeasure first, so that no key is evicted because of client buffers that have since drained.
+            clients.measure();
+        }
+        return Math.max(0, usedBytes() - notCountedBytes() - clients.trackedOutput() - limit);
+    }
+
+    /** Returns mem_not_counted_for_evict: used memory that does not count towards maxmemory. */
+    public long notCountedBytes() {
+        return Math.max(0, replicationBytes() - config.getLong("repl-backlog-size"));
+    }
+
+    /** Returns the highest {@link #usedBytes} observed. */
+    public long peakBytes() {
+        usedBytes();
+        return stats.peakMemoryBytes;
+    }
+
+    /** Returns the usage of a server without data. */
+    public long startupBytes() {
+        return STARTUP_BYTES;
+    }
+
+    /** Returns the memory held by clients, as last measured. */
+    public long clientBytes() {
+        return clients.total();
+    }
+
+    /**
+     * Returns the memory of the replication backlog and replica queues, including changes that have not reached them
+     * yet.
+     */
+    public long replicationBytes() {
+        return replication.backlog.memoryBytesAt(changes.offset());
+    }
+
+    /**
+     * Returns the part of {@link #replicationBytes} that Redis would not hold: data already sent to replicas, retained
+     * so that they can resume after a broken link.
+     */
+    public long retainedBytes() {
+        return replication.backlog.retainedBytes();
+    }
+
+    /**
+     * Returns the value of used_memory at which keys are evicted or writes are rejected: maxmemory, or less if the heap
+     * or the machine fills up first. That part is an estimate, which becomes exact as usage approaches it.
+     */
+    public long limitBytes() {
+        long used = usedBytes();
+        long ofProcess = used + Math.max(0, leftBytes());
+        long configured = config.getLong("maxmemory");
+        return configured == 0 ? ofProcess : Math.min(configured, ofProcess);
+    }
+
+    /** Returns how many more bytes fit into the heap and the machine, or a negative number if a limit is exceeded. */
+    long leftBytes() {
+        return bounds.leftBytes(onHeapBytes(), offHeapBytes());
+    }
+
+    /** Returns the heap bytes used by data, snapshots and clients. */
+    long onHeapBytes() {
+        return heapDataBytes() + keyspace.copyOnWriteBytes() + clients.total();
+    }
+
+    /** Returns the heap bytes used by data. */
+    long heapDataBytes() {
+        return keyspace.dataBytes() - keyspace.cellBytes();
+    }
+
+    /**
+     * Returns the off-heap usage. Free cells are estimated at a fixed 1/8, because new values reuse them and
+     * defragmentation releases any excess.
+     */
+    long offHeapBytes() {
+        long cells = keyspace.cellBytes();
+        return cells + cells / 8 + replicationBytes();
+    }
+
+    /** Returns the limits of the heap and of the whole process. */
+    public MemoryBounds bounds() {
+        return bounds;
+    }
+
+    /** Returns the used Java heap, including garbage. */
+    public static long heapUsedBytes() {
+        Runtime runtime = Runtime.getRuntime();
+        return runtime.totalMemory() - runtime.freeMemory();
+    }
+
+    /** Returns the committed Java heap. */
+    public static long heapCommittedBytes() {
+        return Runtime.getRuntime().totalMemory();
+    }
+
+    /** Returns the process's resident set size, or 0 if it is unavailable. */
+    public static long residentBytes() {
+        String[] pages = words(Path.of("/proc/self/statm"));
+        return pages.length < 2 ? 0 : Long.parseLong(pages[1]) * PAGE_BYTES;
+    }
+
+    /** Returns the machine's physical memory, or 0 if it is unavailable. */
+    public static long systemBytes() {
+        return SYSTEM_BYTES;
+    }
+
+    private static long readSystemBytes() {
+        String[] words = words(Path.of("/proc/meminfo"));
+        return words.length < 2 ? 0 : Long.parseLong(words[1]) * 1024;
+    }
+
+    private static String[] words(Path file) {
+        try {
+            return Files.readString(file).trim().split("\\s+");
+        } catch (IOException notThisSystem) {
+            return new String[0];
+        }
+    }
+}

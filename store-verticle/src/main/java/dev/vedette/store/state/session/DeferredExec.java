@@ -1,0 +1,25 @@
+package dev.vedette.store.state.session;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** A wait that a queued command may begin inside EXEC. It can hold back the reply of the whole transaction. */
+public abstract class DeferredExec implements Session.Wait {
+
+    private byte @Nullable [] execReply;
+
+    /** Takes the bytes from {@code start} on out of the buffer. None of them may be {@linkplain Replies#lent lent}. */
+    public final void holdExecReply(Replies out, int start) {
+        execReply = Arrays.copyOfRange(out.buffer(), start, out.length());
+        out.truncate(start);
+    }
+
+    /** Writes the held reply, or the error in its place. Writes nothing if the reply was sent without being held. */
+    protected final void writeExecReply(Replies out, @Nullable String error) {
+        if (execReply != null && error != null) {
+            out.error(error);
+        } else if (execReply != null) {
+            out.raw(execReply, 0, execReply.length);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.vedette.store.state.stats;
+
+import dev.vedette.commands.Args;
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.state.session.Session;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/** A bounded list of the commands that exceeded a threshold, newest first. The slow log is one. */
+public final class CommandLog {
+
+    private static final byte[] REDACTED = "(redacted)".getBytes(StandardCharsets.US_ASCII);
+
+    /**
+     * One logged command.
+     *
+     * @param value the duration in microseconds or the size in bytes
+     * @param arguments the command's arguments, truncated
+     */
+    public record Entry(
+            long id, long timeSeconds, long value, List<byte[]> arguments, String clientAddress, String clientName) {
+
+        public Entry {
+            arguments = List.copyOf(arguments);
+        }
+    }
+
+    private final ServerConfig config;
+    private final String thresholdDirective;
+    private final String lengthDirective;
+    private final ArrayDeque<Entry> entries = new ArrayDeque<>();
+    private long threshold;
+    private long nextId;
+
+    CommandLog(ServerConfig config, String thresholdDirective, String lengthDirective) {
+        this.config = config;
+        this.thresholdDirective = thresholdDirective;
+        this.lengthDirective = lengthDirective;
+        readThreshold();
+        config.onChange(
+                changed -> {
+                    readThreshold();
+                    return null;
+                },
+                thresholdDirective,
+                lengthDirective);
+    }
+
+    private void readThreshold() {
+        long configured = config.getLong(thresholdDirective);
+        threshold = configured < 0 || config.getLong(lengthDirective) == 0 ? Long.MAX_VALUE : configured;
+    }
+
+    /** Returns whether a command with this duration or size belongs in the log. */
+    public boolean accepts(long value) {
+        return value >= threshold;
+    }
+
+    /** Adds an entry, then trims the log to its configured length. */
+    public void add(Session session, Args args, IntPredicate isSecret, long value, long nowMillis) {
+        entries.addFirst(new Entry(
+                nextId++,
+                nowMillis / 1000,
+                value,
+                shortened(args, isSecret),
+                session.connection().remoteAddress(),
+                session.options.name));
+        long lengthMax = config.getLong(lengthDirective);
+        while (entries.size() > lengthMax) {
+            entries.removeLast();
+        }
+    }
+
+    private List<byte[]> shortened(Args args, IntPredicate isSecret) {
+        int countMax = config.getInt("slowlog-entry-max-argc");
+        long bytesMax = config.getLong("slowlog-entry-max-string-len");
+        int shown = Math.min(args.count(), countMax);
+        List<byte[]> arguments = new ArrayList<>(shown);
+        for (int i = 0; i < shown; i++) {
+            if (i == countMax - 1 && args.count() > countMax) {
+                arguments.add(more(args.count() - countMax + 1, "arguments"));
+            } else if (isSecret.test(i)) {
+                arguments.add(REDACTED);
+            } else {
+                arguments.add(args.length(i) <= bytesMax ? args.bytes(i) : truncated(args, i, (int) bytesMax));
+            }
+        }
+        return arguments;
+    }
+
+    private static byte[] truncated(Args args, int arg, int length) {
+        byte[] end = more(args.length(arg) - length, "bytes");
+        byte[] truncated =
+                Arrays.copyOfRange(args.array(arg), args.offset(arg), args.offset(arg) + length + end.length);
+        System.arraycopy(end, 0, truncated, length, end.length);
+        return truncated;
+    }
+
+    private static byte[] more(int count, String unit) {
+        return ("... (" + count + " more " + unit + ")").getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Returns up to {@code count} entries, newest first. */
+    public List<Entry> newest(long count) {
+        return entries.stream().limit(count).toList();
+    }
+
+    public int size() {
+        return entries.size();
+    }
+
+    /** Removes all entries. Entry IDs keep increasing. */
+    public void clear() {
+        entries.clear();
+    }
+}

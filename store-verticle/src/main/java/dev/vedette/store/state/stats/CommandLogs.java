@@ -1,0 +1,14 @@
+package dev.vedette.store.state.stats;
+
+import dev.vedette.store.config.ServerConfig;
+
+/** The three logs of COMMANDLOG. SLOWLOG reads the first. */
+public record CommandLogs(CommandLog slow, CommandLog largeRequests, CommandLog largeReplies) {
+
+    public static CommandLogs of(ServerConfig config) {
+        return new CommandLogs(
+                new CommandLog(config, "slowlog-log-slower-than", "slowlog-max-len"),
+                new CommandLog(config, "commandlog-request-larger-than", "commandlog-large-request-max-len"),
+                new CommandLog(config, "commandlog-reply-larger-than", "commandlog-large-reply-max-len"));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.vedette.store.state.stats;
+
+import dev.vedette.store.state.session.ByteKey;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the keys with the largest total weight in bounded memory (the Misra-Gries summary, reduced in batches). Totals
+ * are exact until {@link #CAPACITY} distinct keys have been seen. After that, each is too low by at most the sum of all
+ * weights divided by half the capacity.
+ */
+public final class TopKeys {
+
+    static final int CAPACITY = 2048;
+
+    /** A key and its total weight. */
+    public record Total(ByteKey key, long weight) {}
+
+    private final Map<ByteKey, long[]> weights = new HashMap<>();
+
+    void add(ByteKey key, long weight) {
+        weights.computeIfAbsent(key, added -> new long[1])[0] += weight;
+        if (weights.size() > CAPACITY) {
+            long median = weights.values().stream()
+                    .mapToLong(total -> total[0])
+                    .sorted()
+                    .toArray()[CAPACITY / 2];
+            weights.values().forEach(total -> total[0] -= median);
+            weights.values().removeIf(total -> total[0] <= 0);
+        }
+    }
+
+    /** Returns up to {@code count} keys, heaviest first. */
+    public List<Total> top(int count) {
+        return weights.entrySet().stream()
+                .map(entry -> new Total(entry.getKey(), entry.getValue()[0]))
+                .sorted(Comparator.comparingLong(Total::weight).reversed())
+                .limit(count)
+                .toList();
+    }
+}

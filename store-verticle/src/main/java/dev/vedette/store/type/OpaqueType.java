@@ -1,0 +1,28 @@
+package dev.vedette.store.type;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.keyspace.OpaqueValue;
+import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.store.type.spi.DataType;
+import dev.vedette.wire.rdb.RdbWriter;
+import java.io.IOException;
+import java.util.List;
+
+/** The type of all values that no registered type can read. It writes them back unchanged. */
+final class OpaqueType implements DataType<OpaqueValue> {
+
+    @Override
+    public String name() {
+        return ValueType.MODULE.word();
+    }
+
+    @Override
+    public List<List<Command>> commands() {
+        return List.of();
+    }
+
+    @Override
+    public void write(OpaqueValue value, RdbWriter out) throws IOException {
+        out.opaque(value.rdbType(), value.payload(), 0, value.payload().length);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.vedette.store.type.list;
+
+import dev.vedette.commands.Errors;
+import dev.vedette.store.command.Call;
+import java.nio.charset.StandardCharsets;
+
+/** The two ends of a list, with the operations, command names and keyspace event names for each. */
+enum Side {
+    /** The head. */
+    LEFT("lpush", "lpop") {
+        @Override
+        void push(ListValue list, byte[] array, int offset, int length) {
+            list.pushFirst(array, offset, length);
+        }
+
+        @Override
+        byte[] array(ListValue list) {
+            return list.firstArray();
+        }
+
+        @Override
+        int offset(ListValue list) {
+            return list.firstOffset();
+        }
+
+        @Override
+        int length(ListValue list) {
+            return list.firstLength();
+        }
+
+        @Override
+        void remove(ListValue list, long count) {
+            list.removeFirst(count);
+        }
+
+        @Override
+        ListValue.Cursor from(ListValue list) {
+            return list.forward(0);
+        }
+    },
+
+    /** The tail. */
+    RIGHT("rpush", "rpop") {
+        @Override
+        void push(ListValue list, byte[] array, int offset, int length) {
+            list.pushLast(array, offset, length);
+        }
+
+        @Override
+        byte[] array(ListValue list) {
+            return list.lastArray();
+        }
+
+        @Override
+        int offset(ListValue list) {
+            return list.lastOffset();
+        }
+
+        @Override
+        int length(ListValue list) {
+            return list.lastLength();
+        }
+
+        @Override
+        void remove(ListValue list, long count) {
+            list.removeLast(count);
+        }
+
+        @Override
+        ListValue.Cursor from(ListValue list) {
+            return list.backward(list.size() - 1);
+        }
+    };
+
+    /** Names of the keyspace events for a push and a pop. */
+    final String pushEvent;
+
+    final String popEvent;
+
+    private static final byte[] LPOP = ascii("LPOP");
+    private static final byte[] RPOP = ascii("RPOP");
+    private static final byte[] LEFT_WORD = ascii("left");
+    private static final byte[] RIGHT_WORD = ascii("right");
+
+    Side(String pushEvent, String popEvent) {
+        this.pushEvent = pushEvent;
+        this.popEvent = popEvent;
+    }
+
+    /** Parses LEFT or RIGHT. For any other argument, replies with a syntax error and returns LEFT. */
+    static Side of(Call call, int arg) {
+        if (call.args().is(arg, "right")) {
+            return RIGHT;
+        }
+        if (!call.args().is(arg, "left")) {
+            call.fail(Errors.SYNTAX);
+        }
+        return LEFT;
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Returns the command that a pop is propagated as. */
+    byte[] popCommand() {
+        return this == LEFT ? LPOP : RPOP;
+    }
+
+    /** Returns the side's name for a propagated LMOVE. */
+    byte[] word() {
+        return this == LEFT ? LEFT_WORD : RIGHT_WORD;
+    }
+
+    abstract void push(ListValue list, byte[] array, int offset, int length);
+
+    /** Returns the array that holds the element at this end. {@link #offset} and {@link #length} give its slice. */
+    abstract byte[] array(ListValue list);
+
+    /** See {@link #array}. */
+    abstract int offset(ListValue list);
+
+    /** See {@link #array}. */
+    abstract int length(ListValue list);
+
+    abstract void remove(ListValue list, long count);
+
+    /** Returns a cursor over all elements, starting at this end. */
+    abstract ListValue.Cursor from(ListValue list);
+}

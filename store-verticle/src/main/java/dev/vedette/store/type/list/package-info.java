@@ -1,0 +1,7 @@
+/** Lists: the value, its commands and its RDB form. */
+@ApiStatus.Internal
+@NullMarked
+package dev.vedette.store.type.list;
+
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.NullMarked;

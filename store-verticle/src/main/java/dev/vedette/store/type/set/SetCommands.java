@@ -1,0 +1,551 @@
+package dev.vedette.store.type.set;
+
+import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
+import static dev.vedette.commands.KeySpec.DELETE;
+import static dev.vedette.commands.KeySpec.INSERT;
+import static dev.vedette.commands.KeySpec.OVERWRITE;
+import static dev.vedette.commands.KeySpec.PROBE;
+import static dev.vedette.commands.KeySpec.READ;
+import static dev.vedette.commands.KeySpec.UPDATE;
+import static dev.vedette.commands.KeySpec.at;
+import static dev.vedette.commands.KeySpec.counted;
+import static dev.vedette.commands.KeySpec.range;
+import static dev.vedette.store.command.Command.command;
+
+import dev.vedette.commands.AclCategory;
+import dev.vedette.commands.Args;
+import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
+import dev.vedette.store.command.Call;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.command.ScanOptions;
+import dev.vedette.store.keyspace.NotifyClass;
+import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.session.Replies;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Set commands. Intersection, union and difference are implemented in {@link SetAlgebra}. */
+final class SetCommands {
+
+    public static final List<Command> FAMILY = List.of(
+            command("sadd", "Adds members to a set, creating the set if needed.")
+                    .since("1.0.0")
+                    .complexity("O(N) for N elements added.")
+                    .group("set")
+                    .arity(-3)
+                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.FAST)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, INSERT))
+                    .runs(SetCommands::sadd),
+            command("srem", "Removes members from a set, and deletes the key if none remain.")
+                    .since("1.0.0")
+                    .complexity("O(N) for N members given.")
+                    .group("set")
+                    .arity(-3)
+                    .flags(CommandFlag.WRITE, CommandFlag.FAST)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, DELETE))
+                    .runs(SetCommands::srem),
+            command("sismember", "Checks whether a set contains a member.")
+                    .since("1.0.0")
+                    .complexity("O(1)")
+                    .group("set")
+                    .arity(3)
+                    .flags(CommandFlag.READONLY, CommandFlag.FAST)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, PROBE))
+                    .runs(SetCommands::sismember),
+            command("smismember", "Checks which of the given members a set contains.")
+                    .since("6.2.0")
+                    .complexity("O(N) for N members given.")
+                    .group("set")
+                    .arity(-3)
+                    .flags(CommandFlag.READONLY, CommandFlag.FAST)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, READ))
+                    .runs(SetCommands::smismember),
+            command("smembers", "Reads all members of a set.")
+                    .since("1.0.0")
+                    .complexity("O(N) for a set of N members.")
+                    .group("set")
+                    .arity(2)
+                    .flags(CommandFlag.READONLY)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, READ))
+                    .tips("nondeterministic_output_order")
+                    .runs(SetCommands::smembers),
+            command("scard", "Counts a set's members.")
+                    .since("1.0.0")
+                    .complexity("O(1)")
+                    .group("set")
+                    .arity(2)
+                    .flags(CommandFlag.READONLY, CommandFlag.FAST)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, PROBE))
+                    .runs(SetCommands::scard),
+            command("smove", "Moves a member from one set to another atomically.")
+                    .since("1.0.0")
+                    .complexity("O(1)")
+                    .group("set")
+                    .arity(4)
+                    .flags(CommandFlag.WRITE, CommandFlag.FAST)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, ACCESS_DELETE), at(2, INSERT))
+                    .runs(SetCommands::smove),
+            command("spop", "Pops random members from a set.")
+                    .since("1.0.0")
+                    .complexity("O(N) for N members popped.")
+                    .group("set")
+                    .arity(-2)
+                    .flags(CommandFlag.WRITE, CommandFlag.FAST)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, ACCESS_DELETE))
+                    .tips("nondeterministic_output")
+                    .runs(SetCommands::spop),
+            command("srandmember", "Returns random members of a set without removing them.")
+                    .since("1.0.0")
+                    .complexity("O(N) for N members requested.")
+                    .group("set")
+                    .arity(-2)
+                    .flags(CommandFlag.READONLY)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, READ))
+                    .tips("nondeterministic_output")
+                    .runs(SetCommands::srandmember),
+            command("sinter", "Computes the intersection of sets.")
+                    .since("1.0.0")
+                    .complexity("O(N*M) for M sets, the smallest of which has N members.")
+                    .group("set")
+                    .arity(-2)
+                    .flags(CommandFlag.READONLY)
+                    .acl(AclCategory.SET)
+                    .keys(range(1, -1, 1, READ))
+                    .tips("nondeterministic_output_order")
+                    .runs(SetAlgebra::sinter),
+            command("sintercard", "Counts the members in the intersection of sets, up to an optional limit.")
+                    .since("7.0.0")
+                    .complexity("O(N*M) for M sets, the smallest of which has N members.")
+                    .group("set")
+                    .arity(-3)
+                    .flags(CommandFlag.READONLY, CommandFlag.MOVABLEKEYS)
+                    .acl(AclCategory.SET)
+                    .keys(counted(1, READ))
+                    .runs(SetAlgebra::sintercard),
+            command("sinterstore", "Computes the intersection of sets and stores it at a key.")
+                    .since("1.0.0")
+                    .complexity("O(N*M) for M sets, the smallest of which has N members.")
+                    .group("set")
+                    .arity(-3)
+                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, UPDATE), range(2, -1, 1, READ))
+                    .runs(SetAlgebra::sinterstore),
+            command("sunion", "Computes the union of sets.")
+                    .since("1.0.0")
+                    .complexity("O(N) for N members in all sets.")
+                    .group("set")
+                    .arity(-2)
+                    .flags(CommandFlag.READONLY)
+                    .acl(AclCategory.SET)
+                    .keys(range(1, -1, 1, READ))
+                    .tips("nondeterministic_output_order")
+                    .runs(SetAlgebra::sunion),
+            command("sunionstore", "Computes the union of sets and stores it at a key.")
+                    .since("1.0.0")
+                    .complexity("O(N) for N members in all sets.")
+                    .group("set")
+                    .arity(-3)
+                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, OVERWRITE), range(2, -1, 1, READ))
+                    .runs(SetAlgebra::sunionstore),
+            command("sdiff", "Returns the members of the first set that are in none of the others.")
+                    .since("1.0.0")
+                    .complexity("O(N) for N members in all sets.")
+                    .group("set")
+                    .arity(-2)
+                    .flags(CommandFlag.READONLY)
+                    .acl(AclCategory.SET)
+                    .keys(range(1, -1, 1, READ))
+                    .tips("nondeterministic_output_order")
+                    .runs(SetAlgebra::sdiff),
+            command("sdiffstore", "Stores the members of the first set that are in none of the others.")
+                    .since("1.0.0")
+                    .complexity("O(N) for N members in all sets.")
+                    .group("set")
+                    .arity(-3)
+                    .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, OVERWRITE), range(2, -1, 1, READ))
+                    .runs(SetAlgebra::sdiffstore),
+            command("sscan", "Iterates over a set's members with a cursor.")
+                    .since("2.8.0")
+                    .complexity("O(1) per call, O(N) for a full iteration over N members.")
+                    .group("set")
+                    .arity(-3)
+                    .flags(CommandFlag.READONLY)
+                    .acl(AclCategory.SET)
+                    .keys(at(1, READ))
+                    .tips("nondeterministic_output")
+                    .runs(SetCommands::sscan));
+
+    /** SPOP is propagated in batches of this size, as in Redis. */
+    private static final int MEMBERS_PER_SREM = 1024;
+
+    private static final byte[] SREM = "SREM".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
+
+    /**
+     * As in Redis, SPOP chooses the encoding again if it removes at least this many times as many members as remain.
+     */
+    private static final int REBUILD_FACTOR = 5;
+
+    /**
+     * SRANDMEMBER samples individual members if the set is at least this many times the count. Otherwise it scans the
+     * set.
+     */
+    private static final int DRAW_FACTOR = 3;
+
+    private SetCommands() {}
+
+    // ------------------------------------------------------------------ members
+
+    private static void sadd(Call call) {
+        SetValue set = call.write(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        Args args = call.args();
+        if (set == null) {
+            set = SetValue.forMember(args.array(2), args.offset(2), args.length(2));
+            call.put(1, set);
+        }
+        int intsetEntriesMax = call.settings().setMaxIntsetEntries;
+        int added = 0;
+        for (int i = 2; i < args.count(); i++) {
+            if (set.add(args.array(i), args.offset(i), args.length(i), intsetEntriesMax)) {
+                added++;
+            }
+        }
+        if (added > 0) {
+            call.modified(1, NotifyClass.SET, "sadd");
+            call.addChanges(added - 1);
+        }
+        call.out().integer(added);
+    }
+
+    private static void srem(Call call) {
+        SetValue set = call.write(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        int removed = 0;
+        if (set != null) {
+            Args args = call.args();
+            for (int i = 2; i < args.count() && set.size() > 0; i++) {
+                if (set.remove(args.array(i), args.offset(i), args.length(i))) {
+                    removed++;
+                }
+            }
+            if (removed > 0) {
+                call.modified(1, NotifyClass.SET, "srem");
+                call.addChanges(removed - 1);
+                call.removeIfEmpty(1, set);
+            }
+        }
+        call.out().integer(removed);
+    }
+
+    private static void sismember(Call call) {
+        SetValue set = call.read(1, SetValue.class);
+        if (!call.failed()) {
+            call.out().integer(set != null && contains(set, call.args(), 2) ? 1 : 0);
+        }
+    }
+
+    private static void smismember(Call call) {
+        SetValue set = call.read(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        Args args = call.args();
+        call.out().array(args.count() - 2);
+        for (int i = 2; i < args.count(); i++) {
+            call.out().integer(set != null && contains(set, args, i) ? 1 : 0);
+        }
+    }
+
+    private static boolean contains(SetValue set, Args args, int i) {
+        return set.contains(args.array(i), args.offset(i), args.length(i));
+    }
+
+    private static void smembers(Call call) {
+        SetValue set = call.read(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        if (set == null) {
+            call.out().set(0);
+        } else {
+            replyMembers(call.out(), set);
+        }
+    }
+
+    /** Replies with all members as a RESP set. */
+    static void replyMembers(Replies out, SetValue set) {
+        out.set((int) set.size());
+        writeMembers(out, set);
+    }
+
+    private static void writeMembers(Replies out, SetValue set) {
+        SetValue.Members members = set.members();
+        while (members.next()) {
+            out.bulk(members.array(), 0, members.length());
+        }
+    }
+
+    private static void scard(Call call) {
+        SetValue set = call.read(1, SetValue.class);
+        if (!call.failed()) {
+            call.out().integer(set == null ? 0 : set.size());
+        }
+    }
+
+    private static void smove(Call call) {
+        Object from = call.lookupForWrite(1);
+        Object to = call.lookupForWrite(2);
+        if (from == null) {
+            call.out().integer(0);
+            return;
+        }
+        SetValue source = call.ofType(from, SetValue.class);
+        if (source == null) {
+            return;
+        }
+        SetValue destination = call.ofType(to, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        Args args = call.args();
+        if (source == destination) {
+            call.out().integer(contains(source, args, 3) ? 1 : 0);
+            return;
+        }
+        if (!source.remove(args.array(3), args.offset(3), args.length(3))) {
+            call.out().integer(0);
+            return;
+        }
+        call.modified(1, NotifyClass.SET, "srem");
+        call.removeIfEmpty(1, source);
+        if (destination == null) {
+            destination = SetValue.forMember(args.array(3), args.offset(3), args.length(3));
+            call.put(2, destination);
+        }
+        if (destination.add(args.array(3), args.offset(3), args.length(3), call.settings().setMaxIntsetEntries)) {
+            call.modified(2, NotifyClass.SET, "sadd");
+        }
+        call.out().integer(1);
+    }
+
+    // ------------------------------------------------------------------ random members
+
+    private static void spop(Call call) {
+        if (call.argc() > 3) {
+            call.fail(Errors.SYNTAX);
+            return;
+        }
+        if (call.argc() == 3) {
+            spopCount(call);
+            return;
+        }
+        SetValue set = call.write(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        if (set == null) {
+            call.out().nil();
+            return;
+        }
+        byte[] member = set.removeRandom();
+        call.modified(1, NotifyClass.SET, "spop");
+        beginRemoval(call, 1);
+        call.propagation().arg(member);
+        call.out().bulk(member);
+        call.removeIfEmpty(1, set);
+    }
+
+    private static void spopCount(Call call) {
+        long count = call.integerArg(2, 0, Long.MAX_VALUE, Errors.MUST_BE_POSITIVE);
+        if (call.failed()) {
+            return;
+        }
+        SetValue set = call.write(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        if (set == null || count == 0) {
+            call.out().set(0);
+            return;
+        }
+        long size = set.size();
+        call.modified(1, NotifyClass.SET, "spop");
+        call.addChanges(Math.min(count, size) - 1);
+        if (count >= size) {
+            popAll(call, set);
+        } else {
+            popSome(call, set, (int) count);
+        }
+    }
+
+    private static void beginRemoval(Call call, int members) {
+        call.propagation().begin(2 + members);
+        call.propagation().arg(SREM);
+        call.propagation().copyArg(1);
+    }
+
+    private static void popAll(Call call, SetValue set) {
+        byte[] key = call.bytes(1);
+        replyMembers(call.out(), set);
+        call.db().remove(key, 0, key.length);
+        call.notifyOnly(1, NotifyClass.GENERIC, "del");
+        call.propagation().command(call.settings().lazyfreeLazyServerDel ? UNLINK : DEL, key);
+    }
+
+    private static void popSome(Call call, SetValue set, int count) {
+        long remaining = set.size() - count;
+        call.out().set(count);
+        for (int i = 0; i < count; i++) {
+            byte[] member = set.removeRandom();
+            call.out().bulk(member);
+            if (i % MEMBERS_PER_SREM == 0) {
+                beginRemoval(call, Math.min(MEMBERS_PER_SREM, count - i));
+            }
+            call.propagation().arg(member);
+        }
+        if (remaining * REBUILD_FACTOR <= count) {
+            set.rebuild(call.settings().setMaxIntsetEntries);
+        }
+    }
+
+    private static void srandmember(Call call) {
+        if (call.argc() > 3) {
+            call.fail(Errors.SYNTAX);
+            return;
+        }
+        if (call.argc() == 3) {
+            srandmemberCount(call);
+            return;
+        }
+        SetValue set = call.read(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        if (set == null) {
+            call.out().nil();
+        } else {
+            call.out().bulk(set.random());
+        }
+    }
+
+    private static void srandmemberCount(Call call) {
+        long count = call.randomCountArg(2);
+        if (call.failed()) {
+            return;
+        }
+        SetValue set = call.read(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        Replies out = call.out();
+        if (set == null || count == 0) {
+            out.array(0);
+        } else if (count < 0) {
+            out.array(-count);
+            for (long i = count; i < 0 && !out.isMuted(); i++) {
+                out.bulk(set.random());
+            }
+        } else if (count >= set.size()) {
+            out.array(set.size());
+            writeMembers(out, set);
+        } else {
+            out.array(count);
+            writeDistinct(out, set, (int) count);
+        }
+    }
+
+    /** Writes {@code count} distinct members, chosen uniformly. {@code count} must be less than the set's size. */
+    private static void writeDistinct(Replies out, SetValue set, int count) {
+        if ((long) count * DRAW_FACTOR > set.size()) {
+            writeInOnePass(out, set, count);
+            return;
+        }
+        SetValue drawn = SetValue.hashtable(count);
+        while (drawn.size() < count) {
+            byte[] member = set.random();
+            if (drawn.add(member, 0, member.length, 0)) {
+                out.bulk(member);
+            }
+        }
+    }
+
+    private static void writeInOnePass(Replies out, SetValue set, int count) {
+        ThreadLocalRandom random = ThreadLocalRandom.current();
+        SetValue.Members members = set.members();
+        int wanted = count;
+        for (int left = (int) set.size(); wanted > 0 && members.next(); left--) {
+            // Selection sampling: pick this member with probability wanted / left.
+            if (random.nextInt(left) < wanted) {
+                out.bulk(members.array(), 0, members.length());
+                wanted--;
+            }
+        }
+    }
+
+    // ------------------------------------------------------------------ SSCAN
+
+    private static void sscan(Call call) {
+        long cursor = ScanOptions.cursorArg(call, 2);
+        if (call.failed()) {
+            return;
+        }
+        SetValue set = call.read(1, SetValue.class);
+        if (call.failed()) {
+            return;
+        }
+        if (set == null) {
+            ScanOptions.replyEmpty(call);
+            return;
+        }
+        ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.SET);
+        if (options == null) {
+            return;
+        }
+        int mark = ScanOptions.open(call);
+        int[] replies = {0};
+        // As in Redis, one call returns all of a small set.
+        long count = isListpack(set, call.settings()) ? Integer.MAX_VALUE : options.count();
+        long next = set.scan(cursor, count, (array, offset, length) -> {
+            if (options.matches(array, offset, length)) {
+                call.out().bulk(array, offset, length);
+                replies[0]++;
+            }
+        });
+        ScanOptions.close(call, mark, next, replies[0]);
+    }
+
+    /** Returns whether Redis would store the set as a listpack. A small set has no encoding of its own here. */
+    static boolean isListpack(SetValue set, Settings settings) {
+        if (set.size() > settings.setMaxListpackEntries || set.encoding().equals("intset")) {
+            return false;
+        }
+        for (SetValue.Members at = set.members(); at.next(); ) {
+            if (at.length() > settings.setMaxListpackValue) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

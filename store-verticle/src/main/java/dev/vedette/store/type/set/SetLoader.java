@@ -1,0 +1,45 @@
+package dev.vedette.store.type.set;
+
+import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.type.spi.ValueLoader;
+import dev.vedette.wire.rdb.RdbFormatException;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Builds sets from an RDB. */
+public final class SetLoader implements ValueLoader {
+
+    private final int intsetMax;
+    private @Nullable SetValue value;
+    private int sizeHint;
+
+    public SetLoader(ServerConfig config) {
+        intsetMax = config.getInt("set-max-intset-entries");
+    }
+
+    @Override
+    public void begin(int sizeHint) {
+        this.sizeHint = sizeHint;
+        value = null;
+    }
+
+    public void member(byte[] member) throws IOException {
+        SetValue set = value;
+        if (set == null) {
+            set = sizeHint > intsetMax ? SetValue.hashtable(sizeHint) : SetValue.forMember(member, 0, member.length);
+            value = set;
+        }
+        if (!set.add(member, 0, member.length, intsetMax)) {
+            throw RdbFormatException.corrupt("Duplicate set members detected");
+        }
+    }
+
+    @Override
+    public Value finish() {
+        Value finished = Objects.requireNonNull(value);
+        value = null;
+        return finished;
+    }
+}

@@ -1,0 +1,7 @@
+/** Sets: the value, its commands and its RDB form. */
+@ApiStatus.Internal
+@NullMarked
+package dev.vedette.store.type.set;
+
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.NullMarked;

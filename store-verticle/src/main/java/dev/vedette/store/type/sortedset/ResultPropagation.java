@@ -1,0 +1,41 @@
+package dev.vedette.store.type.sortedset;
+
+import dev.vedette.store.command.Call;
+import dev.vedette.store.state.session.Doubles;
+import java.nio.charset.StandardCharsets;
+
+/** Propagates a stored sorted set by content, for commands with an option that older replicas lack. */
+final class ResultPropagation {
+
+    private static final byte[] DEL = ascii("DEL");
+    private static final byte[] ZADD = ascii("ZADD");
+    private static final int MEMBERS_PER_COMMAND = 512;
+
+    private ResultPropagation() {}
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Propagates DEL and ZADD in place of a command that has stored the result at the key argument. */
+    static void propagate(Call call, int keyArg, SortedSetValue result) {
+        if (call.changes() == 0) {
+            return;
+        }
+        call.propagation().command(DEL, call.bytes(keyArg));
+        if (result.size() == 0) {
+            return;
+        }
+        SortedSetValue.Ranked members = result.ranked(0, false);
+        for (long left = result.size(); left > 0; left -= MEMBERS_PER_COMMAND) {
+            int batch = (int) Math.min(left, MEMBERS_PER_COMMAND);
+            call.propagation().begin(2 + 2 * batch);
+            call.propagation().arg(ZADD);
+            call.propagation().copyArg(keyArg);
+            for (int i = 0; i < batch && members.next(); i++) {
+                call.propagation().arg(ascii(Doubles.text(members.score())));
+                call.propagation().arg(members.member());
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package dev.vedette.store.type.spi;
+
+import dev.vedette.store.keyspace.Value;
+import java.io.IOException;
+
+/**
+ * Builds values of one built-in type, one after another, from the callbacks that {@link RdbVisitor} has for that type. A
+ * duplicate element causes an {@link RdbFormatException}. Owned by the reading thread.
+ */
+public interface ValueLoader {
+
+    /** Starts a value. {@code sizeHint} is the expected number of elements. */
+    void begin(int sizeHint);
+
+    /** Returns the finished value, and drops the reference to it. */
+    Value finish() throws IOException;
+}

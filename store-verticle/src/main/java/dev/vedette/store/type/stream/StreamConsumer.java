@@ -1,0 +1,101 @@
+package dev.vedette.store.type.stream;
+
+/** A consumer in a {@link StreamGroup}: its name, its activity times and the IDs of its pending entries. */
+public final class StreamConsumer {
+
+    /** The value of {@link #activeAtMillis} for a consumer that has never received an entry. */
+    public static final long NEVER = -1;
+
+    private final byte[] name;
+
+    /** The index by which the group's pending entries refer to this consumer. */
+    final int number;
+
+    private long seenAtMillis;
+    private long activeAtMillis = NEVER;
+    private final StreamIds owned;
+
+    StreamConsumer(byte[] name, int number, long seenAtMillis) {
+        this(name, number, seenAtMillis, new StreamIds(0));
+    }
+
+    private StreamConsumer(byte[] name, int number, long seenAtMillis, StreamIds owned) {
+        this.name = name;
+        this.number = number;
+        this.seenAtMillis = seenAtMillis;
+        this.owned = owned;
+    }
+
+    StreamConsumer copy() {
+        StreamConsumer copy = new StreamConsumer(name, number, seenAtMillis, owned.copy());
+        copy.activeAtMillis = activeAtMillis;
+        return copy;
+    }
+
+    StreamIds owned() {
+        return owned;
+    }
+
+    /** Returns the name, which must not be modified. */
+    public byte[] name() {
+        return name;
+    }
+
+    /** Returns the time of the consumer's last command, in Unix milliseconds. */
+    public long seenAtMillis() {
+        return seenAtMillis;
+    }
+
+    /** Updates the last-seen time. */
+    public void seen(long nowMillis) {
+        seenAtMillis = nowMillis;
+    }
+
+    /** Returns when the consumer last read or claimed an entry, in Unix milliseconds, or {@link #NEVER}. */
+    public long activeAtMillis() {
+        return activeAtMillis;
+    }
+
+    /** Updates the time of the last successful read or claim. */
+    public void active(long nowMillis) {
+        activeAtMillis = nowMillis;
+    }
+
+    /** Returns the number of pending entries that this consumer owns. */
+    public long pending() {
+        return owned.size();
+    }
+
+    /** Returns an iterator over the IDs of this consumer's pending entries. */
+    public Owned ownedIds() {
+        return new Owned(owned);
+    }
+
+    /** Iterates over IDs in ascending order. Adding or removing an ID invalidates it. */
+    public static final class Owned {
+        private final StreamIds ids;
+        private long position = -1;
+        private boolean begun;
+
+        private Owned(StreamIds ids) {
+            this.ids = ids;
+        }
+
+        /** Advances to the next ID. Returns false at the end. */
+        public boolean next() {
+            position = begun ? ids.next(position) : ids.first();
+            begun = true;
+            return position >= 0;
+        }
+
+        /** Returns the millisecond part of the current ID. */
+        public long millis() {
+            return ids.millis(position);
+        }
+
+        /** Returns the sequence part of the current ID. */
+        public long sequence() {
+            return ids.sequence(position);
+        }
+    }
+}

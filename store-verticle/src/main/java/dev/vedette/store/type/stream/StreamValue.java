@@ -1,0 +1,697 @@
+package dev.vedette.store.type.stream;
+
+import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.store.keyspace.ValueFeature;
+import dev.vedette.store.keyspace.ValueType;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Redis stream: entries in ID order, stored in blocks, and its consumer groups.
+ *
+ * <pre>
+ *   blocks ->  |   | 5-0 | 17-2 | 31-0 |  |       each holds consecutive entries; see {@link StreamBlock}
+ *                  ^ head
+ * </pre>
+ *
+ * <p>Entries are appended at the end and usually removed from the head, a block at a time. Deleting an entry in the
+ * middle leaves a tombstone, and a block is dropped with its last live entry. Finding an ID takes a binary search over
+ * the blocks and a linear search in one block. Block boundaries match Redis's under the same configuration, so
+ * approximate trimming ({@code ~}) removes the same entries.
+ *
+ * <p>{@link #copy} shares blocks and pending entries copy-on-write.
+ */
+public final class StreamValue extends Value {
+
+    /** The maximum total size of one entry's fields and values, and the hard limit on a block's size. */
+    public static final long BYTES_MAX = 1L << 30;
+
+    /**
+     * Returned by {@link #lag} when deletions make the lag unknown. It is not -1, because ENTRIESREAD can make a lag
+     * negative.
+     */
+    public static final long UNKNOWN_LAG = Long.MIN_VALUE;
+
+    private static final StreamBlock[] NONE = new StreamBlock[0];
+    private static final int ID_BYTES = 16;
+    /**
+     * With more groups than this, their memory is estimated by sampling, because it may be queried after every command.
+     */
+    private static final int MEASURED_GROUPS_MAX = 1024;
+
+    private StreamBlock[] blocks = NONE;
+    private int head;
+    private int blockCount;
+    private long blockBytes;
+    private Object owner = new Object();
+
+    private long length;
+    private StreamId lastId = StreamId.MIN;
+    private StreamId firstId = StreamId.MIN;
+    private StreamId maxDeletedId = StreamId.MIN;
+    private long entriesAdded;
+    /** Sorted by name. */
+    private final List<StreamGroup> groups = new ArrayList<>();
+
+    private StreamIdempotency idempotency = new StreamIdempotency();
+
+    /** Creates an empty stream. */
+    public StreamValue() {}
+
+    @Override
+    public ValueType type() {
+        return ValueType.STREAM;
+    }
+
+    @Override
+    public String encoding() {
+        return "stream";
+    }
+
+    @Override
+    public long freeEffort() {
+        // Extrapolate from the first group, since there may be many.
+        return blockCount
+                + (groups.isEmpty()
+                        ? 0
+                        : groups.size() * (1L + groups.getFirst().pending()));
+    }
+
+    /** Returns the number of entries. Unlike other collections, an empty stream stays in the keyspace. */
+    @Override
+    public long size() {
+        return length;
+    }
+
+    @Override
+    public long memoryBytes() {
+        long bytes = 224 + 4L * blocks.length + blockBytes + idempotency.memoryBytes();
+        int step = Math.ceilDiv(groups.size(), MEASURED_GROUPS_MAX);
+        for (int i = 0; i < groups.size(); i += step) {
+            bytes += groups.get(i).memoryBytes() * Math.min(step, groups.size() - i);
+        }
+        return bytes;
+    }
+
+    /**
+     * Returns a copy that duplicates the block array and the consumers, and shares the rest copy-on-write. Another
+     * thread may read the copy while this stream is modified.
+     */
+    @Override
+    public StreamValue copy() {
+        StreamValue copy = new StreamValue();
+        copy.blocks = Arrays.copyOfRange(blocks, head, head + blockCount);
+        copy.blockCount = blockCount;
+        copy.blockBytes = blockBytes;
+        copy.length = length;
+        copy.lastId = lastId;
+        copy.firstId = firstId;
+        copy.maxDeletedId = maxDeletedId;
+        copy.entriesAdded = entriesAdded;
+        copy.idempotency = idempotency.copy();
+        for (StreamGroup group : groups) {
+            copy.groups.add(group.copy());
+        }
+        owner = new Object();
+        return copy;
+    }
+
+    @Override
+    public void compact() {
+        int last = blockCount - 1;
+        if (last >= 0 && isWorthCopying(blockLength(last), blockArray(last).length)) {
+            trim(last);
+        }
+    }
+
+    // ------------------------------------------------------------------ metadata
+
+    /** Returns the last generated ID. */
+    public StreamId lastId() {
+        return lastId;
+    }
+
+    /** Returns the ID of the first entry, or 0-0 if the stream is empty. */
+    public StreamId firstId() {
+        return firstId;
+    }
+
+    /** Returns the highest ID removed by XDEL, or 0-0 if there is none. */
+    public StreamId maxDeletedId() {
+        return maxDeletedId;
+    }
+
+    /** Returns the number of entries ever added. */
+    public long entriesAdded() {
+        return entriesAdded;
+    }
+
+    @Override
+    public Set<ValueFeature> features(long nowMillis) {
+        Set<ValueFeature> features = EnumSet.noneOf(ValueFeature.class);
+        if (!idempotency.isPlain(nowMillis)) {
+            features.add(ValueFeature.STREAM_IDEMPOTENCE);
+        }
+        for (StreamGroup group : groups()) {
+            if (group.released() > 0) {
+                features.add(ValueFeature.STREAM_NACK);
+            }
+        }
+        return features;
+    }
+
+    /** Returns the state of XADD's IDMP option. */
+    public StreamIdempotency idempotency() {
+        return idempotency;
+    }
+
+    public void setLastId(StreamId id) {
+        lastId = id;
+    }
+
+    public void setMaxDeletedId(StreamId id) {
+        maxDeletedId = id;
+    }
+
+    public void setEntriesAdded(long entries) {
+        entriesAdded = entries;
+    }
+
+    /** Returns an automatic ID for the given time. It exceeds all earlier IDs, unless the ID space is exhausted. */
+    public StreamId nextId(long nowMillis) {
+        return Long.compareUnsigned(nowMillis, lastId.millis()) > 0 ? new StreamId(nowMillis, 0) : lastId.next();
+    }
+
+    /** Returns the ID of the last live entry, or 0-0 if there is none. */
+    public StreamId lastEntryId() {
+        StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, true);
+        return cursor.next() ? cursor.id() : StreamId.MIN;
+    }
+
+    /** Returns the ID of the first entry or tombstone, or {@link StreamId#MAX} if there is none. */
+    public StreamId firstMarkedId() {
+        StreamCursor cursor = new StreamCursor(this, StreamId.MIN, StreamId.MAX, false, true);
+        return cursor.next() ? cursor.id() : StreamId.MAX;
+    }
+
+    // ------------------------------------------------------------------ reading
+
+    /**
+     * Returns a cursor over the entries from {@code start} to {@code end} inclusive. A backward cursor begins at {@code
+     * end}.
+     */
+    public StreamCursor cursor(StreamId start, StreamId end, boolean backwards) {
+        return new StreamCursor(this, start, end, backwards, false);
+    }
+
+    /** Returns whether a live entry has the ID. */
+    public boolean contains(StreamId id) {
+        return cursor(id, id, false).next();
+    }
+
+    public int blockCount() {
+        return blockCount;
+    }
+
+    StreamBlock block(int number) {
+        return blocks[head + number];
+    }
+
+    /** Returns the millisecond part of a block's ID. */
+    public long blockMillis(int number) {
+        return block(number).millis;
+    }
+
+    /** Returns the sequence part of a block's ID. */
+    public long blockSequence(int number) {
+        return block(number).sequence;
+    }
+
+    /** Returns the read-only array whose first {@link #blockLength} bytes are the block's listpack. */
+    public byte[] blockArray(int number) {
+        return block(number).pack;
+    }
+
+    /** See {@link #blockArray}. */
+    public int blockLength(int number) {
+        return block(number).bytes();
+    }
+
+    /** Returns the index of the last block whose ID is at most {@code id}, or -1. */
+    int blockOf(StreamId id) {
+        int low = 0;
+        int high = blockCount - 1;
+        while (low <= high) {
+            int middle = low + high >>> 1;
+            if (block(middle).compareTo(id.millis(), id.sequence()) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return high;
+    }
+
+    /** Computes the node count of the radix tree that Redis would build over the block IDs, for XINFO STREAM. */
+    public long radixTreeNodes() {
+        // The tree branches at the first byte in which two consecutive IDs differ.
+        int[] forks = new int[ID_BYTES + 1];
+        int open = 0;
+        long nodes = blockCount == 0 ? 1 : blockCount;
+        int child = ID_BYTES;
+        for (int i = 1; i <= blockCount; i++) {
+            int common = i < blockCount ? commonBytes(block(i - 1), block(i)) : -1;
+            child = ID_BYTES;
+            while (open > 0 && forks[open - 1] > common) {
+                nodes += child - forks[open - 1] > 1 ? 1 : 0;
+                child = forks[--open];
+            }
+            if (common >= 0) {
+                if (open == 0 || forks[open - 1] < common) {
+                    forks[open++] = common;
+                    nodes++;
+                }
+                nodes += child - common > 1 ? 1 : 0;
+            }
+        }
+        return nodes + (blockCount > 0 && child > 0 ? 1 : 0);
+    }
+
+    private static int commonBytes(StreamBlock one, StreamBlock other) {
+        long millis = one.millis ^ other.millis;
+        return millis != 0
+                ? Long.numberOfLeadingZeros(millis) >> 3
+                : 8 + (Long.numberOfLeadingZeros(one.sequence ^ other.sequence) >> 3);
+    }
+
+    // ------------------------------------------------------------------ writing
+
+    /**
+     * Appends an entry.
+     *
+     * @param id must be greater than {@link #lastId}
+     * @param words holds alternating fields and values, starting at index {@code first}
+     * @param fields the number of fields, at least 1
+     * @param nodeMaxBytes the value of stream-node-max-bytes
+     * @param nodeMaxEntries the value of stream-node-max-entries
+     */
+    public void add(StreamId id, StreamWords words, int first, int fields, long nodeMaxBytes, long nodeMaxEntries) {
+        long bytes = 0;
+        for (int i = 0; i < 2 * fields; i++) {
+            bytes += words.length(first + i);
+        }
+        int last = blockCount - 1;
+        if (last >= 0 && isFull(block(last), bytes, nodeMaxBytes, nodeMaxEntries)) {
+            trim(last);
+            last = -1;
+        }
+        if (last < 0) {
+            last = insert(StreamBlock.begin(id, words, first, fields, owner));
+        }
+        StreamBlock block = own(last);
+        blockBytes -= block.memoryBytes();
+        block.add(id, words, first, fields);
+        blockBytes += block.memoryBytes();
+        length++;
+        // XSETID can set the maximum. A negative count would be propagated in commands that replicas reject.
+        entriesAdded += entriesAdded < Long.MAX_VALUE ? 1 : 0;
+        lastId = id;
+        if (length == 1) {
+            firstId = id;
+        }
+    }
+
+    private static boolean isFull(StreamBlock block, long more, long nodeMaxBytes, long nodeMaxEntries) {
+        long bytesMax = nodeMaxBytes <= 0 || nodeMaxBytes > BYTES_MAX ? BYTES_MAX : nodeMaxBytes;
+        return block.bytes() + more >= bytesMax
+                || nodeMaxEntries > 0 && block.live() + block.deleted() >= nodeMaxEntries;
+    }
+
+    /** Deletes the entry with the ID. Returns false if it does not exist. */
+    public boolean delete(StreamId id) {
+        boolean found = discard(id);
+        if (found && id.compareTo(maxDeletedId) > 0) {
+            maxDeletedId = id;
+        }
+        return found;
+    }
+
+    /** Like {@link #delete}, but leaves {@link #maxDeletedId} unchanged, as trimming does. */
+    public boolean discard(StreamId id) {
+        StreamCursor cursor = cursor(id, id, false);
+        if (!cursor.next()) {
+            return false;
+        }
+        int number = cursor.blockNumber();
+        long live = block(number).live();
+        if (live == 1) {
+            remove(number);
+        } else {
+            StreamBlock block = own(number);
+            block.markDeleted(cursor.entryAt());
+            count(block, live - 1, block.deleted() + 1);
+        }
+        length--;
+        if (length == 0 || id.equals(firstId)) {
+            findFirst();
+        }
+        return true;
+    }
+
+    /**
+     * Removes the oldest entries until at most {@code lengthMax} remain (MAXLEN).
+     *
+     * @param about whether to remove only whole blocks
+     * @param limit the maximum number of entries to remove, or 0 for no limit
+     * @return the number of entries removed
+     */
+    public long trimToLength(long lengthMax, boolean about, long limit) {
+        return trim(lengthMax, null, about, limit);
+    }
+
+    /** Like {@link #trimToLength}, but removes the entries with IDs below {@code id} (MINID). */
+    public long trimBefore(StreamId id, boolean about, long limit) {
+        return trim(0, id, about, limit);
+    }
+
+    /**
+     * Selects the entries to trim when each one must be examined, without removing them. It visits blocks from the
+     * head, and stops after the first block that the threshold does not cover entirely.
+     *
+     * @param minId the MINID threshold, or null to apply {@code lengthMax}
+     * @param limit the maximum number of entries to select, applied per block, or 0 for no limit
+     * @return the IDs within the threshold that satisfy {@code removable}, in ascending order
+     */
+    public List<StreamId> selectForTrim(
+            long lengthMax, @Nullable StreamId minId, long limit, Predicate<StreamId> removable) {
+        List<StreamId> selected = new ArrayList<>();
+        StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, false);
+        int number = -1;
+        boolean covered = true;
+        while (cursor.next()) {
+            long left = length - selected.size();
+            if (cursor.blockNumber() != number) {
+                number = cursor.blockNumber();
+                StreamBlock block = block(number);
+                if (!covered || limit > 0 && selected.size() + block.live() > limit) {
+                    break;
+                }
+                covered = minId == null
+                        ? left - block.live() >= lengthMax
+                        : block.lastId().compareTo(minId) < 0;
+            }
+            StreamId id = cursor.id();
+            if (minId == null ? left <= lengthMax : id.compareTo(minId) >= 0) {
+                break;
+            }
+            if (removable.test(id)) {
+                selected.add(id);
+            }
+        }
+        return selected;
+    }
+
+    private long trim(long lengthMax, @Nullable StreamId minId, boolean about, long limit) {
+        long removed = 0;
+        while (blockCount > 0 && (minId != null || length > lengthMax)) {
+            StreamBlock block = block(0);
+            long live = block.live();
+            if (limit > 0 && removed + live > limit) {
+                break;
+            }
+            boolean whole =
+                    minId == null ? length - live >= lengthMax : block.lastId().compareTo(minId) < 0;
+            if (!whole) {
+                removed += about ? 0 : trimWithin(lengthMax, minId);
+                break;
+            }
+            remove(0);
+            length -= live;
+            removed += live;
+        }
+        if (length == 0 || removed > 0) {
+            findFirst();
+        }
+        return removed;
+    }
+
+    private long trimWithin(long lengthMax, @Nullable StreamId minId) {
+        StreamBlock block = own(0);
+        long marked = 0;
+        StreamCursor cursor = new StreamCursor(this, StreamId.MIN, StreamId.MAX, false, true);
+        while (cursor.next() && cursor.blockNumber() == 0) {
+            boolean enough = minId == null
+                    ? length <= lengthMax
+                    : StreamId.compare(cursor.millis(), cursor.sequence(), minId.millis(), minId.sequence()) >= 0;
+            if (enough) {
+                break;
+            }
+            if (!cursor.isDeleted()) {
+                block.markDeleted(cursor.entryAt());
+                marked++;
+                length--;
+            }
+        }
+        if (marked > 0) {
+            count(block, block.live() - marked, block.deleted() + marked);
+        }
+        return marked;
+    }
+
+    private void count(StreamBlock block, long live, long deleted) {
+        blockBytes -= block.memoryBytes();
+        block.count(live, deleted);
+        blockBytes += block.memoryBytes();
+    }
+
+    private void findFirst() {
+        StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, false);
+        firstId = length > 0 && cursor.next() ? cursor.id() : StreamId.MIN;
+    }
+
+    // ------------------------------------------------------------------ blocks
+
+    private StreamBlock own(int number) {
+        StreamBlock block = block(number);
+        if (block.owner != owner) {
+            block = block.copy(owner);
+            blocks[head + number] = block;
+        }
+        return block;
+    }
+
+    private void trim(int number) {
+        StreamBlock block = own(number);
+        blockBytes -= block.memoryBytes();
+        block.trim();
+        blockBytes += block.memoryBytes();
+    }
+
+    /**
+     * Inserts a block in ID order, usually at the end, and returns its index. An existing block with the same ID can
+     * hold only tombstones, and is replaced.
+     */
+    private int insert(StreamBlock block) {
+        int before = blockCount == 0 || block(blockCount - 1).compareTo(block.millis, block.sequence) < 0
+                ? blockCount - 1
+                : blockOf(new StreamId(block.millis, block.sequence));
+        if (before >= 0 && block(before).compareTo(block.millis, block.sequence) == 0) {
+            remove(before);
+            before--;
+        }
+        if (head + blockCount == blocks.length) {
+            makeRoom();
+        }
+        int at = head + before + 1;
+        System.arraycopy(blocks, at, blocks, at + 1, head + blockCount - at);
+        blocks[at] = block;
+        blockCount++;
+        blockBytes += block.memoryBytes();
+        return before + 1;
+    }
+
+    private void makeRoom() {
+        // Shift the blocks down if there is plenty of space before the head; otherwise grow the array.
+        StreamBlock[] roomy = head > blockCount / 2 ? blocks : new StreamBlock[Math.max(1, 2 * blockCount)];
+        System.arraycopy(blocks, head, roomy, 0, blockCount);
+        Arrays.fill(roomy, blockCount, roomy.length, null);
+        blocks = roomy;
+        head = 0;
+    }
+
+    private void remove(int number) {
+        blockBytes -= block(number).memoryBytes();
+        if (number == 0) {
+            blocks[head++] = null;
+        } else {
+            System.arraycopy(blocks, head + number + 1, blocks, head + number, blockCount - number - 1);
+            blocks[head + blockCount - 1] = null;
+        }
+        blockCount--;
+        if (blockCount == 0) {
+            blocks = NONE;
+            head = 0;
+        } else if (blockCount < blocks.length / 8) {
+            blocks = Arrays.copyOfRange(blocks, head, head + 2 * blockCount);
+            head = 0;
+        }
+    }
+
+    // ------------------------------------------------------------------ groups
+
+    /** Returns the groups, sorted by name. */
+    public List<StreamGroup> groups() {
+        return Collections.unmodifiableList(groups);
+    }
+
+    /** Returns the group with the name, or null. */
+    public @Nullable StreamGroup group(byte[] name) {
+        int at = position(name);
+        return at < 0 ? null : groups.get(at);
+    }
+
+    /** Creates a group whose last delivered ID is {@code last}. Returns null if the name is taken. */
+    public @Nullable StreamGroup createGroup(byte[] name, StreamId last, long entriesRead) {
+        int at = position(name);
+        if (at >= 0) {
+            return null;
+        }
+        StreamGroup group = new StreamGroup(name, last, entriesRead);
+        groups.add(-at - 1, group);
+        return group;
+    }
+
+    /** Removes a group with its consumers and pending entries. Returns false if it does not exist. */
+    public boolean destroyGroup(byte[] name) {
+        int at = position(name);
+        if (at >= 0) {
+            groups.remove(at);
+        }
+        return at >= 0;
+    }
+
+    private int position(byte[] name) {
+        return ByName.find(groups, StreamGroup::name, name);
+    }
+
+    /** Advances the group's last delivered ID to {@code id} and updates its entries-read counter. */
+    public void advance(StreamGroup group, StreamId id) {
+        long read = group.entriesRead();
+        if (read != StreamGroup.UNKNOWN && group.lastId().compareTo(firstId) >= 0 && !hasDeletedFrom(group.lastId())) {
+            read += read < Long.MAX_VALUE ? 1 : 0;
+        } else if (entriesAdded != 0) {
+            read = entriesUpTo(id);
+        }
+        group.setLast(id, read);
+    }
+
+    /** Returns the number of entries not yet delivered to the group, or {@link #UNKNOWN_LAG}. */
+    public long lag(StreamGroup group) {
+        if (entriesAdded == 0 || length == 0) {
+            return 0;
+        }
+        if (group.lastId().compareTo(firstId) < 0 && maxDeletedId.compareTo(firstId) < 0) {
+            // Trimming has overtaken the group, so all remaining entries are unread.
+            return length;
+        }
+        long read = group.entriesRead() != StreamGroup.UNKNOWN && !hasDeletedFrom(group.lastId())
+                ? group.entriesRead()
+                : entriesUpTo(group.lastId());
+        return read == StreamGroup.UNKNOWN ? UNKNOWN_LAG : Math.max(0, entriesAdded - read);
+    }
+
+    private boolean hasDeletedFrom(StreamId id) {
+        return length > 0
+                && !maxDeletedId.isZero()
+                && firstId.compareTo(maxDeletedId) <= 0
+                && id.compareTo(maxDeletedId) <= 0;
+    }
+
+    /**
+     * Returns the number of entries ever added with IDs up to {@code id}, or {@link StreamGroup#UNKNOWN} if it cannot
+     * be derived from the stream's metadata.
+     */
+    public long entriesUpTo(StreamId id) {
+        if (entriesAdded == 0) {
+            return 0;
+        }
+        int toLast = id.compareTo(lastId);
+        if (toLast == 0 || toLast < 0 && length == 0) {
+            return entriesAdded;
+        }
+        if (toLast < 0 && (maxDeletedId.isZero() || maxDeletedId.compareTo(firstId) < 0)) {
+            int toFirst = id.compareTo(firstId);
+            if (toFirst <= 0) {
+                return entriesAdded - length + (toFirst == 0 ? 1 : 0);
+            }
+        }
+        return StreamGroup.UNKNOWN;
+    }
+
+    // ------------------------------------------------------------------ loading
+
+    /**
+     * Adds a block from an RDB file. The listpack must be valid. Returns false if a block with this ID already exists.
+     */
+    public boolean load(long millis, long sequence, byte[] listpack) {
+        StreamBlock block = new StreamBlock(millis, sequence, listpack, owner);
+        int before = blockCount == 0 ? -1 : blockOf(new StreamId(millis, sequence));
+        if (before >= 0 && block(before).compareTo(millis, sequence) == 0) {
+            return false;
+        }
+        insert(block);
+        length += block.live();
+        return true;
+    }
+
+    /** Sets the metadata after all blocks have been loaded. */
+    public void loaded(StreamId last, StreamId first, StreamId maxDeleted, long added) {
+        lastId = last;
+        firstId = first;
+        maxDeletedId = maxDeleted;
+        entriesAdded = added;
+    }
+
+    /** Like {@link #loaded(StreamId, StreamId, StreamId, long)}, for older RDB formats that store only the last ID. */
+    public void loaded(StreamId last) {
+        findFirst();
+        loaded(last, firstId, StreamId.MIN, length);
+    }
+
+    @Override
+    public void digest(ValueDigest digest) {
+        boolean withMetadata = digest.scope() != ValueDigest.Scope.ELEMENTS;
+        for (StreamCursor at = cursor(StreamId.MIN, StreamId.MAX, false); at.next(); ) {
+            digest.ordered(at.id().toString().replace('-', '.').getBytes(StandardCharsets.US_ASCII));
+            long fields = 0;
+            for (; at.nextField(); fields++) {
+                digest.ordered(at.fieldArray(), at.fieldOffset(), at.fieldLength());
+                digest.ordered(at.valueArray(), at.valueOffset(), at.valueLength());
+            }
+            if (withMetadata) {
+                digest.ordered(fields);
+            }
+        }
+        if (withMetadata) {
+            lastId().digest(digest);
+            if (digest.scope() == ValueDigest.Scope.EXACT) {
+                digest.ordered(entriesAdded());
+                maxDeletedId().digest(digest);
+            }
+            groups().forEach(group -> group.digest(digest));
+        }
+    }
+
+    @Override
+    public long digestEffort() {
+        return Math.max(size(), groups().size());
+    }
+}

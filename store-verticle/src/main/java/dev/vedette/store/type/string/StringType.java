@@ -1,0 +1,37 @@
+package dev.vedette.store.type.string;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.keyspace.StringValue;
+import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.store.type.spi.CommandWriter;
+import dev.vedette.store.type.spi.DataType;
+import dev.vedette.wire.rdb.RdbWriter;
+import java.io.IOException;
+import java.util.List;
+
+/** Strings, bitmaps and HyperLogLogs. Only a string too large for a cell is a value object; see {@link Entries}. */
+public final class StringType implements DataType<StringValue> {
+
+    @Override
+    public String name() {
+        return ValueType.STRING.word();
+    }
+
+    @Override
+    public List<List<Command>> commands() {
+        return List.of(
+                StringCommands.FAMILY, ComparisonCommands.FAMILY, BitCommands.FAMILY, HyperLogLogCommands.FAMILY);
+    }
+
+    @Override
+    public void write(StringValue string, RdbWriter out) throws IOException {
+        out.string(string.array(), 0, string.length());
+    }
+
+    @Override
+    public boolean rewrite(byte[] key, StringValue string, CommandWriter out) throws IOException {
+        out.beginElements("SET", key, 1, 1);
+        out.element(string.array(), 0, string.length());
+        return true;
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of the change stream and what is known of replication. */
-@NullMarked
-package dev.vedette.store.change;
-
-import org.jspecify.annotations.NullMarked;

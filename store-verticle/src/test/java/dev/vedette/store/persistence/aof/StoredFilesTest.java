@@ -1,0 +1,55 @@
+package dev.vedette.store.persistence.aof;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredFilesTest {
+
+    @TempDir
+    Path folder;
+
+    private StoredFiles found() throws IOException {
+        return StoredFiles.in(folder.resolve("dir"), "a.aof", folder.resolve("a.aof"), System.getLogger("test"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REDIS0012, true", "VALKEY080, true", "*1, false"})
+    void aPreambleIsKnownByItsMagic(String head, boolean isDump) throws IOException {
+        Files.writeString(folder.resolve("a.aof"), head);
+        assertEquals(isDump, found().parts().getFirst().isDump());
+    }
+
+    @Test
+    void theManifestLoadsWhateverReplicasAnnounce() throws IOException {
+        for (int seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed);
+            List<ReplicaAddress> announced = new ArrayList<>(List.of(new ReplicaAddress("::1", 6379)));
+            for (int i = random.nextInt(300); i > 0; i--) {
+                String host = "host" + (char) random.nextInt(256) + i;
+                announced.add(new ReplicaAddress(host, random.nextInt(-9, 70_000)));
+            }
+            Position position = Position.signed(
+                    new AofHistory("f".repeat(40), false, announced), Checkpoint.empty(1), Checksum.EMPTY, "1-1");
+            String text =
+                    Manifest.EMPTY.withIncrement("incr").withPosition(position).text();
+            List<ReplicaAddress> read = Objects.requireNonNull(
+                            Manifest.parse(text).position())
+                    .history()
+                    .replicas();
+            assertEquals(announced.getFirst(), read.getFirst(), "seed " + seed);
+            assertTrue(announced.containsAll(read), "seed " + seed);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of the interpreter. */
+@NullMarked
+package dev.vedette.store.platform.lua;
+
+import org.jspecify.annotations.NullMarked;

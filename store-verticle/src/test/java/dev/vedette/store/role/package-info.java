@@ -1,5 +1,0 @@
-/** What the store knows and says of replication, on a server in memory that the tests tell what a replication verticle would. */
-@NullMarked
-package dev.vedette.store.role;
-
-import org.jspecify.annotations.NullMarked;

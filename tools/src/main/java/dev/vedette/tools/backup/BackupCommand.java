@@ -1,0 +1,63 @@
+package dev.vedette.tools.backup;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code vedette backup}: downloads a snapshot, verifies it, fsyncs it, and only then gives it its final name. */
+@Command(
+        name = "backup",
+        description = "Writes a consistent, checksummed backup of a running server. The backup is an RDB file.")
+public final class BackupCommand extends Tool {
+
+    @Parameters(
+            paramLabel = "FILE",
+            description = "The backup file, or an existing directory in which to create vedette-TIME.rdb.")
+    private Path destination = Path.of("");
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Option(names = "--force", description = "Replace FILE if it exists, once the new backup is complete.")
+    private boolean force;
+
+    @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
+    boolean help;
+
+    /** Instantiated by picocli. */
+    public BackupCommand() {}
+
+    @Override
+    protected int run(PrintWriter out) throws ToolException {
+        connection.validate();
+        if (destination.toString().equals("-")) {
+            throw ToolException.usage(
+                    "a backup is verified before it is published, so it cannot go to standard output");
+        }
+        Path file = Files.isDirectory(destination)
+                ? DurableFiles.timestamped(destination, "vedette-", ".rdb")
+                : destination;
+        DurableFiles.requireReplaceable(file, force);
+        if (Files.notExists(DurableFiles.parent(file))) {
+            throw ToolException.failed("cannot write " + file + ": its directory does not exist");
+        }
+        try (Staging staging = Staging.in(DurableFiles.parent(file), "backup");
+                Connector connector = new Connector(connection);
+                ServerConnection server = connector.open()) {
+            Path partial = staging.file("partial");
+            long keys = SnapshotDownload.to(partial, server, false).keys();
+            DurableFiles.requireReplaceable(file, force);
+            DurableFiles.publish(partial, file);
+            out.println("Backed up " + keys + (keys == 1 ? " key (" : " keys (") + Files.size(file) + " bytes) from "
+                    + server.address() + " to " + file);
+            return 0;
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot write " + file, failure);
+        }
+    }
+}

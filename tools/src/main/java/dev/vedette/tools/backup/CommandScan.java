@@ -1,0 +1,132 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.commands.Args;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.tools.backup.FileReport.Damage;
+import dev.vedette.tools.backup.FileReport.Kind;
+import dev.vedette.tools.host.AofCommands;
+import dev.vedette.tools.host.ServerDirectives;
+import dev.vedette.tools.host.ServerEngine;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies the commands of one AOF file: framing, command names, database numbers and transaction boundaries. */
+final class CommandScan {
+
+    private static final String TIMESTAMP = "#TS:";
+    private static final int NAME_BYTES_MAX = 256;
+
+    private final Map<String, String> originalNames = new HashMap<>();
+    private final int databasesMax;
+    private final Timeline timeline;
+
+    private long commands;
+    private volatile long usableBytes;
+    private int databases;
+    private boolean inTransaction;
+    private long firstSeconds = Timeline.UNKNOWN;
+    private long lastSeconds = Timeline.UNKNOWN;
+
+    CommandScan(ServerDirectives config, Timeline timeline) {
+        config.renameLines().stream()
+                .filter(line -> line.size() == 3)
+                .forEach(line -> originalNames.put(ByteText.lower(line.get(2)), ByteText.lower(line.get(1))));
+        this.databasesMax = config.getInt("databases");
+        this.timeline = timeline;
+    }
+
+    /** Reads from the end of the RDB preamble, if any, to the end of the file, the first damage or the target time. */
+    FileReport read(DataFiles.Part part, @Nullable VerifiedRdb preamble) throws IOException {
+        usableBytes = preamble == null ? 0 : preamble.bytes();
+        databases = preamble == null ? 0 : preamble.databases();
+        try (FileChannel channel = FileChannel.open(part.file());
+                StatusLine _ = StatusLine.ofBytes(
+                        "Reading " + DurableFiles.name(part.file()), () -> usableBytes, channel.size())) {
+            Damage damage = scan(ServerEngine.get().readAof(channel, usableBytes));
+            return new FileReport(part, preamble, commands, usableBytes, databases, firstSeconds, lastSeconds, damage);
+        }
+    }
+
+    private @Nullable Damage scan(AofCommands reader) throws IOException {
+        while (!timeline.isPastTarget()) {
+            if (!inTransaction) {
+                usableBytes = reader.endOffset();
+            }
+            switch (reader.next()) {
+                case ANNOTATION -> annotation(reader.text());
+                case COMMAND -> {
+                    Damage damage = command(reader.args(), reader.offset());
+                    if (damage != null) {
+                        return damage;
+                    }
+                }
+                case END -> {
+                    return inTransaction ? new Damage(Kind.COMMANDS, usableBytes, "MULTI without EXEC") : null;
+                }
+                case TRUNCATED -> {
+                    return new Damage(Kind.COMMANDS, reader.offset(), "the file ends inside a command");
+                }
+                case MALFORMED -> {
+                    String detail = reader.text().replaceAll("[^ -~]", "?");
+                    return new Damage(Kind.COMMANDS, reader.offset(), "malformed command (" + detail + ")");
+                }
+            }
+        }
+        return null;
+    }
+
+    private void annotation(String line) {
+        if (!line.startsWith(TIMESTAMP)) {
+            return;
+        }
+        long seconds = Timeline.seconds(line.substring(TIMESTAMP.length()));
+        timeline.timestamp(seconds);
+        if (seconds != Timeline.UNKNOWN && !timeline.isPastTarget()) {
+            firstSeconds = firstSeconds == Timeline.UNKNOWN ? seconds : firstSeconds;
+            lastSeconds = seconds;
+        }
+    }
+
+    private @Nullable Damage command(Args args, long offset) {
+        String written = args.length(0) > NAME_BYTES_MAX ? "..." : args.latin(0);
+        String lower = ByteText.lower(written);
+        String name = originalNames.getOrDefault(lower, lower);
+        if (!ServerEngine.get().hasCommand(name)) {
+            return new Damage(
+                    Kind.UNSUPPORTED,
+                    offset,
+                    "unknown command " + Quoting.quote(written) + " (for a renamed command, pass --config)");
+        }
+        switch (name) {
+            case "multi", "exec" -> {
+                boolean begins = name.equals("multi");
+                if (begins == inTransaction) {
+                    return new Damage(Kind.COMMANDS, offset, begins ? "MULTI inside MULTI" : "EXEC without MULTI");
+                }
+                inTransaction = begins;
+            }
+            case "discard" -> inTransaction = false;
+            case "select" -> {
+                long database = args.count() == 2 && args.isInteger(1) ? args.integer(1) : -1;
+                if (database < 0) {
+                    return new Damage(Kind.COMMANDS, offset, "SELECT without a valid database number");
+                }
+                if (database >= databasesMax) {
+                    return new Damage(
+                            Kind.UNSUPPORTED,
+                            offset,
+                            "SELECT " + database + " exceeds 'databases " + databasesMax + "'");
+                }
+                databases = Math.max(databases, (int) database + 1);
+            }
+            default -> {}
+        }
+        commands++;
+        timeline.command();
+        return null;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.wire.tls.Encryption;
+import dev.vedette.wire.tls.TlsException;
+import dev.vedette.wire.tls.TlsSettings;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The credentials, TLS settings and timeout for connecting to a server. Names follow redis-cli. */
+public final class CredentialOptions {
+
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    /** An ACL user, or null for the default user, with its password, or null for none. */
+    record Login(@Nullable String user, @Nullable String password) {
+        @Override
+        public String toString() {
+            return String.valueOf(user);
+        }
+    }
+
+    @Option(
+            names = "--user",
+            paramLabel = "USER",
+            description = "ACL user. A backup needs SYNC or PSYNC, and REPLCONF.")
+    private @Nullable String user;
+
+    @Option(
+            names = {"-a", "--password", "--pass"},
+            paramLabel = "PASSWORD",
+            description = "Password. Other users can see arguments, so prefer --password-file or the environment"
+                    + " variable REDISCLI_AUTH.")
+    private @Nullable String password;
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "File whose first line is the password.")
+    private @Nullable Path passwordFile;
+
+    @Option(names = "--tls", description = "Connect over TLS.")
+    boolean tls;
+
+    @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates (PEM). Default: those of the JDK")
+    private @Nullable Path caFile;
+
+    @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate (PEM).")
+    private @Nullable Path certificate;
+
+    @Option(names = "--key", paramLabel = "FILE", description = "Private key of the client certificate (PEM).")
+    private @Nullable Path key;
+
+    @Option(names = "--key-password-file", paramLabel = "FILE", description = "File with the password of that key.")
+    private @Nullable Path keyPasswordFile;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "Give up when no data arrives for this long. Default: ${DEFAULT-VALUE}")
+    int timeoutSeconds = 60;
+
+    private boolean inheritsPassword = true;
+    private @Nullable Encryption loadedEncryption;
+
+    /** Creates the options for a plaintext connection without a password. */
+    public CredentialOptions() {}
+
+    /** Returns options for a program that has loaded its credentials and TLS files. An empty string means none. */
+    public static CredentialOptions of(String user, String password, @Nullable Encryption encryption) {
+        CredentialOptions options = new CredentialOptions();
+        options.user = user.isEmpty() ? null : user;
+        options.password = password.isEmpty() ? null : password;
+        options.inheritsPassword = false;
+        options.tls = encryption != null;
+        options.loadedEncryption = encryption;
+        return options;
+    }
+
+    /** Returns options with the same timeout but other credentials and TLS settings. They ignore REDISCLI_AUTH. */
+    public CredentialOptions with(
+            @Nullable String otherUser,
+            @Nullable Path otherPasswordFile,
+            boolean otherTls,
+            @Nullable Path otherCaFile,
+            @Nullable Path otherCertificate,
+            @Nullable Path otherKey) {
+        CredentialOptions other = new CredentialOptions();
+        other.user = otherUser;
+        other.passwordFile = otherPasswordFile;
+        other.inheritsPassword = false;
+        other.tls = otherTls;
+        other.caFile = otherCaFile;
+        other.certificate = otherCertificate;
+        other.key = otherKey;
+        other.timeoutSeconds = timeoutSeconds;
+        return other;
+    }
+
+    public int timeoutSeconds() {
+        return timeoutSeconds;
+    }
+
+    /** Throws if the options contradict each other. */
+    public void validate() throws ToolException {
+        require(timeoutSeconds > 0, "--timeout must be positive");
+        require(tls || (caFile == null && certificate == null), "--cacert and --cert need --tls");
+        require((certificate == null) == (key == null), "--cert and --key must be used together");
+    }
+
+    public static void require(boolean condition, String message) throws ToolException {
+        if (!condition) {
+            throw ToolException.usage(message);
+        }
+    }
+
+    Login serverLogin() throws ToolException {
+        String given = secret(password, passwordFile);
+        String inherited = inheritsPassword ? System.getenv().getOrDefault("REDISCLI_AUTH", "") : "";
+        return new Login(user, given != null || inherited.isEmpty() ? given : inherited);
+    }
+
+    static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {
+        if (file == null) {
+            return argument;
+        }
+        require(argument == null, "specify a password or a password file, not both");
+        try {
+            String first = Files.readString(file).lines().findFirst().orElse("");
+            require(first.indexOf('\0') < 0, notText(file));
+            require(
+                    !first.isEmpty() || Files.readString(file).isBlank(),
+                    "the password must be on the first line of " + file);
+            return first.startsWith(BYTE_ORDER_MARK) ? first.substring(1) : first;
+        } catch (CharacterCodingException invalid) {
+            throw ToolException.usage(notText(file));
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot read the password file " + file, failure);
+        }
+    }
+
+    private static String notText(Path file) {
+        return "the password file " + file + " is not UTF-8 text; save it as UTF-8";
+    }
+
+    /** Returns null without {@code --tls}. */
+    @Nullable
+    Encryption encryption() throws ToolException {
+        if (!tls || loadedEncryption != null) {
+            return loadedEncryption;
+        }
+        TlsSettings.Identity identity =
+                certificate == null ? null : new TlsSettings.Identity(certificate, key, secret(null, keyPasswordFile));
+        try {
+            return Encryption.ofClient(caFile, identity);
+        } catch (TlsException invalid) {
+            throw ToolException.failed("cannot set up TLS", invalid);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.wire.rdb.RdbFormatException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of verifying one data file.
+ *
+ * @param rdb the RDB data at its start, or null
+ * @param usableBytes length of the intact prefix that ends outside a transaction and not after the target time
+ * @param databases the highest database number plus one
+ * @param firstSeconds the first timestamp, or {@link Timeline#UNKNOWN}
+ */
+record FileReport(
+        DataFiles.Part part,
+        @Nullable VerifiedRdb rdb,
+        long commands,
+        long usableBytes,
+        int databases,
+        long firstSeconds,
+        long lastSeconds,
+        @Nullable Damage damage) {
+
+    /** The first defect in a file. */
+    record Damage(Kind kind, long offset, String reason) {
+
+        static Damage of(RdbFormatException invalid) {
+            return new Damage(
+                    invalid.isUnsupported() ? Kind.UNLOADABLE : Kind.UNREPAIRABLE,
+                    invalid.offset(),
+                    Verification.reason(invalid));
+        }
+
+        /** Returns {@code damaged} or {@code unsupported}. */
+        String verdict() {
+            return kind == Kind.UNSUPPORTED || kind == Kind.UNLOADABLE ? "unsupported" : "damaged";
+        }
+
+        String describe() {
+            return verdict() + (offset < 0 ? "" : " at offset " + offset) + ": " + reason;
+        }
+    }
+
+    /** Determines whether cutting the file can repair it. */
+    enum Kind {
+        /** Malformed or incomplete commands. */
+        COMMANDS,
+        /** A well-formed command that the server would reject. */
+        UNSUPPORTED,
+        /** A file that is not known to be damaged, but needs another server, other settings or decompression. */
+        UNLOADABLE,
+        /** Damaged RDB data or a missing file. */
+        UNREPAIRABLE
+    }
+
+    static FileReport unrepairable(DataFiles.Part part, long offset, String reason) {
+        return refused(part, new Damage(Kind.UNREPAIRABLE, offset, reason));
+    }
+
+    static FileReport ofDump(DataFiles.Part part, VerifiedRdb rdb) {
+        return new FileReport(part, rdb, 0, rdb.bytes(), rdb.databases(), Timeline.UNKNOWN, Timeline.UNKNOWN, null);
+    }
+
+    static FileReport refused(DataFiles.Part part, Damage damage) {
+        return new FileReport(part, null, 0, 0, 0, Timeline.UNKNOWN, Timeline.UNKNOWN, damage);
+    }
+
+    Path file() {
+        return part.file();
+    }
+
+    /** One line for the operator. */
+    String summary() {
+        if (damage != null) {
+            return file() + ": " + damage.describe();
+        }
+        if (rdb != null && commands == 0) {
+            return file() + ": " + rdb.summary();
+        }
+        return file() + ": " + (rdb == null ? "" : rdb.summary() + "; then ") + commands
+                + (commands == 1 ? " command, " : " commands, ")
+                + (firstSeconds == Timeline.UNKNOWN
+                        ? "no timestamps"
+                        : "timestamps from " + Timeline.format(firstSeconds) + " to " + Timeline.format(lastSeconds));
+    }
+}

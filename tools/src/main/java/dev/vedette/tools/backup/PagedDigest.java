@@ -1,0 +1,157 @@
+package dev.vedette.tools.backup;
+
+import static dev.vedette.tools.backup.ComparedServer.field;
+import static dev.vedette.tools.backup.ComparedServer.text;
+
+import com.dynatrace.hash4j.hashing.HashStream64;
+import com.dynatrace.hash4j.hashing.Hashing;
+import dev.vedette.wire.resp.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+
+/**
+ * Hashes one large value with many small commands, because DUMP would block its server. It covers the same content as {@link
+ * PayloadDigest}, but the two results are not comparable. A set or hash needs 8 bytes of memory per element.
+ */
+final class PagedDigest {
+
+    private static final int PAGE = 500;
+    private static final String COUNT = Integer.toString(PAGE);
+    private static final int STRING_PAGE_BYTES = 1 << 20;
+    private static final String LAST_STREAM_ID = "18446744073709551615-18446744073709551615";
+
+    private final ComparedServer server;
+    private final String key;
+    private final HashStream64 hash = Hashing.komihash5_0().hashStream();
+
+    private PagedDigest(ComparedServer server, String key) {
+        this.server = server;
+        this.key = key;
+    }
+
+    /** Returns nothing if the type cannot be read in pages. */
+    static OptionalLong of(ComparedServer server, String key, String type) throws ToolException {
+        PagedDigest digest = new PagedDigest(server, key);
+        switch (type) {
+            case "string" -> digest.string();
+            case "list" -> digest.list();
+            case "zset" -> digest.sortedSet();
+            case "set" -> digest.scan("SSCAN", 1);
+            case "hash" -> digest.scan("HSCAN", 2);
+            case "stream" -> digest.stream();
+            default -> {
+                return OptionalLong.empty();
+            }
+        }
+        return OptionalLong.of(digest.hash.getAsLong());
+    }
+
+    /** Returns an empty reply if a client has deleted or replaced the key meanwhile. The comparison then reads it again. */
+    private Reply read(String... command) throws ToolException {
+        Reply reply = server.attempt(command);
+        return reply instanceof Reply.Error(String error) && error.matches("(?s)(WRONGTYPE|NOGROUP|ERR no such key).*")
+                ? Reply.Array.of()
+                : server.require(reply, command[0]);
+    }
+
+    private void put(Reply reply) {
+        hash.putString(text(reply)).putInt(reply.elements().size());
+        reply.elements().forEach(this::put);
+    }
+
+    private void string() throws ToolException {
+        for (long at = 0; ; at += STRING_PAGE_BYTES) {
+            String page = text(read("GETRANGE", key, Long.toString(at), Long.toString(at + STRING_PAGE_BYTES - 1)));
+            hash.putString(page);
+            if (page.length() < STRING_PAGE_BYTES) {
+                return;
+            }
+        }
+    }
+
+    private void list() throws ToolException {
+        for (long at = 0; ; at += PAGE) {
+            Reply page = read("LRANGE", key, Long.toString(at), Long.toString(at + PAGE - 1));
+            put(page);
+            if (page.elements().size() < PAGE) {
+                return;
+            }
+        }
+    }
+
+    private void sortedSet() throws ToolException {
+        for (long at = 0; ; at += PAGE) {
+            List<Reply> page = read("ZRANGE", key, Long.toString(at), Long.toString(at + PAGE - 1), "WITHSCORES")
+                    .elements();
+            for (int i = 0; i < page.size(); i += 2) {
+                put(page.get(i));
+                // Versions differ in the digits that they print, and in the sign of zero.
+                hash.putDouble(Double.parseDouble(text(page.get(i + 1)).replace("inf", "Infinity")) + 0.0);
+            }
+            if (page.size() < 2 * PAGE) {
+                return;
+            }
+        }
+    }
+
+    /** @param width the replies per element: 1 for a set, 2 for a hash */
+    private void scan(String command, int width) throws ToolException {
+        LongStream.Builder elements = LongStream.builder();
+        String cursor = "0";
+        do {
+            List<Reply> reply = read(command, key, cursor, "COUNT", COUNT).elements();
+            if (reply.isEmpty()) {
+                return;
+            }
+            cursor = text(reply.getFirst());
+            List<Reply> page = reply.getLast().elements();
+            List<Reply> expiries = width == 2 && !page.isEmpty() ? fieldExpiries(page) : List.of();
+            for (int i = 0; i < page.size(); i += width) {
+                page.subList(i, i + width).forEach(this::put);
+                elements.add(hash.putString(expiries.isEmpty() ? "-1" : text(expiries.get(i / width)))
+                        .getAsLong());
+                hash.reset();
+            }
+        } while (!cursor.equals("0"));
+        // A scan may return an element twice.
+        elements.build().sorted().distinct().forEachOrdered(hash::putLong);
+    }
+
+    private List<Reply> fieldExpiries(List<Reply> pairs) throws ToolException {
+        if (!server.has("HPEXPIRETIME")) {
+            return List.of();
+        }
+        List<String> command =
+                new ArrayList<>(List.of("HPEXPIRETIME", key, "FIELDS", Integer.toString(pairs.size() / 2)));
+        for (int i = 0; i < pairs.size(); i += 2) {
+            command.add(text(pairs.get(i)));
+        }
+        return read(command.toArray(String[]::new)).elements();
+    }
+
+    private void stream() throws ToolException {
+        byId(from -> new String[] {"XRANGE", key, from, "+", "COUNT", COUNT});
+        hash.putString(field(read("XINFO", "STREAM", key), "last-generated-id"));
+        for (Reply group : read("XINFO", "GROUPS", key).elements()) {
+            String name = field(group, "name");
+            hash.putString(name).putString(field(group, "last-delivered-id"));
+            byId(from -> new String[] {"XPENDING", key, name, from, "+", COUNT});
+        }
+    }
+
+    /** Hashes the first two parts of each item: an ID with its fields, or with its owner. */
+    private void byId(Function<String, String[]> pageFrom) throws ToolException {
+        String from = "-";
+        while (!from.endsWith(LAST_STREAM_ID)) {
+            List<Reply> page = read(pageFrom.apply(from)).elements();
+            page.forEach(item -> item.elements().subList(0, 2).forEach(this::put));
+            if (page.size() < PAGE) {
+                return;
+            }
+            from = "(" + text(page.getLast().elements().getFirst());
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.syntax.Decimals;
+import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.rdb.RdbFormatException;
+import dev.vedette.wire.rdb.RdbMeta;
+import dev.vedette.wire.rdb.RdbReader;
+import dev.vedette.wire.rdb.RdbSource;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the keys of an RDB file one at a time, as commands that recreate them on a running server. */
+public final class RdbKeys extends RdbScan {
+
+    /** Receives the contents of the file in order. */
+    public interface Receiver {
+        /**
+         * Receives a SET or RESTORE that replaces one key, which is its first argument.
+         *
+         * @param command the command with its expiry as an absolute time
+         */
+        void key(int database, byte[][] command) throws ToolException;
+
+        /** Receives the source of a function library. */
+        void library(byte[] code) throws ToolException;
+    }
+
+    private static final int VALUE_BYTES_MAX = Integer.MAX_VALUE - 1024;
+
+    private int database;
+    // What the reader's last step has found.
+    private byte @Nullable [] key;
+    private byte @Nullable [] string;
+    private byte @Nullable [] library;
+    private long expireAtMillis;
+
+    private RdbKeys() {}
+
+    /**
+     * Passes the file's contents to the receiver.
+     *
+     * @throws ToolException if the file is damaged or cannot be read, which may be noticed only after the last key
+     */
+    public static void read(Path file, Receiver receiver) throws ToolException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            new RdbKeys().read(channel, receiver);
+        } catch (RdbFormatException invalid) {
+            throw ToolException.damaged(
+                    file + " is " + FileReport.Damage.of(invalid).describe());
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot read " + file, failure);
+        }
+    }
+
+    private void read(FileChannel channel, Receiver receiver) throws IOException, ToolException {
+        RdbReader reader = new RdbReader(RdbSource.of(channel));
+        for (long from = 0; reader.next(this); from = reader.position()) {
+            if (library != null) {
+                receiver.library(library);
+            } else if (key != null && string != null) {
+                receiver.key(database, set(key, string));
+            } else if (key != null) {
+                receiver.key(database, restore(key, payload(channel, reader, from)));
+            }
+            key = null;
+            string = null;
+            library = null;
+        }
+    }
+
+    private byte[][] set(byte[] name, byte[] value) {
+        return expireAtMillis < 0
+                ? new byte[][] {ascii("SET"), name, value}
+                : new byte[][] {ascii("SET"), name, value, ascii("PXAT"), expiry()};
+    }
+
+    private byte[][] restore(byte[] name, byte[] payload) {
+        return new byte[][] {ascii("RESTORE"), name, expiry(), payload, ascii("REPLACE"), ascii("ABSTTL")};
+    }
+
+    /** RESTORE takes 0 for no expiry, so a key that expires at time 0 gets time 1. */
+    private byte[] expiry() {
+        return Decimals.bytes(expireAtMillis < 0 ? 0 : Math.max(1, expireAtMillis));
+    }
+
+    private static byte[] payload(FileChannel channel, RdbReader reader, long typePosition) throws IOException {
+        long length = reader.position() - reader.valuePosition();
+        if (length > VALUE_BYTES_MAX) {
+            throw new IOException("the value at offset " + typePosition + " is larger than 2 GB");
+        }
+        byte[] typeAndValue = new byte[1 + (int) length];
+        readFully(channel, ByteBuffer.wrap(typeAndValue, 0, 1), typePosition);
+        readFully(channel, ByteBuffer.wrap(typeAndValue, 1, (int) length), reader.valuePosition());
+        return DumpPayload.wrap(typeAndValue, reader.version());
+    }
+
+    private static void readFully(FileChannel channel, ByteBuffer into, long position) throws IOException {
+        for (long at = position; into.hasRemaining(); ) {
+            int count = channel.read(into, at);
+            if (count < 0) {
+                throw new EOFException("the file was truncated while it was being read");
+            }
+            at += count;
+        }
+    }
+
+    private static byte[] ascii(String word) {
+        return word.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private void found(byte[] name, RdbMeta meta) {
+        key = name;
+        expireAtMillis = meta.expireAtMillis();
+    }
+
+    @Override
+    public void selectDb(int number) {
+        database = number;
+    }
+
+    @Override
+    public void function(byte[] code) {
+        library = code;
+    }
+
+    @Override
+    public void string(byte[] name, byte[] value, RdbMeta meta) {
+        found(name, meta);
+        string = value;
+    }
+
+    @Override
+    public void string(byte[] name, int nameAt, int nameLength, byte[] value, int valueAt, int length, RdbMeta meta) {
+        string(
+                Arrays.copyOfRange(name, nameAt, nameAt + nameLength),
+                Arrays.copyOfRange(value, valueAt, valueAt + length),
+                meta);
+    }
+
+    @Override
+    public void beginList(byte[] name, RdbMeta meta, int sizeHint) {
+        found(name, meta);
+    }
+
+    @Override
+    public void beginSet(byte[] name, RdbMeta meta, int sizeHint) {
+        found(name, meta);
+    }
+
+    @Override
+    public void beginHash(byte[] name, RdbMeta meta, int sizeHint) {
+        found(name, meta);
+    }
+
+    @Override
+    public void beginZset(byte[] name, RdbMeta meta, int sizeHint) {
+        found(name, meta);
+    }
+
+    @Override
+    public void beginStream(byte[] name, RdbMeta meta) {
+        found(name, meta);
+    }
+
+    @Override
+    public void opaque(byte[] name, RdbMeta meta, int type, byte[] payload) {
+        found(name, meta);
+    }
+
+    @Override
+    public void emptyKey(byte[] name) {
+        key = null;
+    }
+}

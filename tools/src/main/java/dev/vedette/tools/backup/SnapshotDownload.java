@@ -1,0 +1,161 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.wire.rdb.RdbFormatException;
+import dev.vedette.wire.rdb.ReplicaProfile;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.TransferDecoder;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Receives a point-in-time snapshot from a server through the replication protocol, and verifies it. */
+public final class SnapshotDownload implements TransferDecoder.Sink {
+
+    private final List<Buffer> decoded = new ArrayList<>();
+
+    /** The replication offset of the snapshot, or -1 if the server did not report it. */
+    private long offset = -1;
+
+    private Buffer rest = Buffer.buffer();
+    private long keys;
+    private String replicationId = "";
+
+    private SnapshotDownload() {}
+
+    /**
+     * Writes the snapshot to a new file that only its owner can read, verifies it and adds a missing checksum.
+     *
+     * @param follow whether the server should send its replication stream afterwards
+     * @throws ToolException if the server or the connection fails
+     * @throws IOException if the file cannot be written
+     */
+    public static SnapshotDownload to(Path file, ServerConnection server, boolean follow)
+            throws IOException, ToolException {
+        SnapshotDownload download = new SnapshotDownload();
+        try (FileChannel channel = FileChannel.open(
+                        file,
+                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                StatusLine _ = StatusLine.ofTransfer(server, channel)) {
+            download.receive(server, channel, follow);
+        }
+        VerifiedRdb rdb = verify(file, server);
+        rdb.addChecksum();
+        download.keys = rdb.keys();
+        return download;
+    }
+
+    /** Writes the snapshot to the file without verifying it. Throws like {@link #to}. */
+    static void run(ServerConnection server, FileChannel file) throws IOException, ToolException {
+        try (StatusLine _ = StatusLine.ofTransfer(server, file)) {
+            new SnapshotDownload().receive(server, file, false);
+        }
+    }
+
+    public long keys() {
+        return keys;
+    }
+
+    /** Returns the replication offset at the snapshot point, or -1 if the server only allowed SYNC. */
+    public long offset() {
+        return offset;
+    }
+
+    /** Returns the replication ID to which {@link #offset} refers. */
+    public String replicationId() {
+        return replicationId;
+    }
+
+    /** Returns the first bytes of the replication stream, which arrived with the end of the snapshot. */
+    public Buffer rest() {
+        return rest;
+    }
+
+    private static VerifiedRdb verify(Path partial, ServerConnection server) throws IOException, ToolException {
+        try {
+            return RdbScan.read(partial);
+        } catch (RdbFormatException invalid) {
+            throw ToolException.damaged("the snapshot from " + server.address() + " is "
+                    + FileReport.Damage.of(invalid).describe());
+        }
+    }
+
+    private void receive(ServerConnection server, FileChannel file, boolean follow) throws IOException, ToolException {
+        TransferDecoder decoder = new TransferDecoder();
+        for (Buffer chunk = request(server, follow); ; chunk = read(server, decoder)) {
+            int end = decoder.feed(chunk, this);
+            String error = decoder.error();
+            if (error != null) {
+                throw ToolException.failed(
+                        server.address() + " sent no snapshot: " + error.replaceFirst("^MASTER aborted.*?: ", ""));
+            }
+            for (Buffer bytes : decoded) {
+                DurableFiles.write(file, ByteBuffer.wrap(bytes.getBytes()));
+            }
+            decoded.clear();
+            if (decoder.complete()) {
+                rest = chunk.slice(end, chunk.length());
+                return;
+            }
+        }
+    }
+
+    /** Requests a full sync and returns the first bytes of the transfer. */
+    private Buffer request(ServerConnection server, boolean follow) throws ToolException {
+        try {
+            // All settings are optional. Without the first, the server saves to its own disk before it sends.
+            if (server.call("REPLCONF", "capa", "eof") instanceof Reply.Error error
+                    && error.value().startsWith("NOAUTH")) {
+                throw ToolException.failed(server.address()
+                        + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
+            }
+            if (!follow) {
+                server.call("REPLCONF", "rdb-only", "1");
+            }
+            server.call("REPLCONF", "capa", ReplicaProfile.CAPABILITY);
+            server.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
+            Reply reply = server.call("PSYNC", "?", "-1");
+            if (!(reply instanceof Reply.Error error)) {
+                String[] fullResync = String.valueOf(reply.text()).split(" ", -1);
+                offset = fullResync.length == 3 ? InfoFields.whole(fullResync[2], -1) : -1;
+                replicationId = fullResync.length == 3 ? fullResync[1] : "";
+                return server.read();
+            }
+            // Users that were set up for redis-cli --rdb may run only SYNC.
+            if (!error.value().startsWith("NOPERM") && !error.value().startsWith("ERR unknown command")) {
+                throw ToolException.failed(server.address() + " sent no snapshot: " + error.value());
+            }
+            server.send("SYNC");
+            return server.read();
+        } catch (IOException failure) {
+            throw ToolException.failed(server.address() + " sent no snapshot: " + failure.getMessage()
+                    + " (check the port and the TLS options)");
+        }
+    }
+
+    private static Buffer read(ServerConnection server, TransferDecoder decoder) throws ToolException {
+        try {
+            return server.read();
+        } catch (IOException failure) {
+            throw ToolException.failed(
+                    "the transfer from " + server.address() + " failed after " + decoder.readBytes() + " bytes",
+                    failure);
+        }
+    }
+
+    @Override
+    public void begin(long sizeBytes) {}
+
+    @Override
+    public void data(Buffer bytes) {
+        decoded.add(bytes);
+    }
+}

@@ -1,0 +1,211 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.syntax.Quoting;
+import dev.vedette.tools.host.InvalidConfigException;
+import dev.vedette.tools.host.ServerEngine;
+import dev.vedette.tools.host.TemporaryServer;
+import dev.vedette.wire.rdb.RdbFormatException;
+import dev.vedette.wire.rdb.RdbReader;
+import dev.vedette.wire.rdb.RdbSource;
+import dev.vedette.wire.resp.Reply;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * {@code vedette check --source}: reads a running server's state and tries each part on a temporary Vedette server. It
+ * changes nothing on the source.
+ */
+final class SourceCheck {
+
+    /** These describe the source's host or role, and parsing them would access this machine's files. */
+    private static final Set<String> LOCAL_DIRECTIVES = Set.of("dir", "logfile", "replicaof");
+
+    private static final Pattern COMMAND_STAT = Pattern.compile("cmdstat_(.+):calls=([1-9]\\d*),.*");
+
+    private final ServerConnection source;
+    private final TemporaryServer vedette;
+    private final Path directory;
+    private final MigrationReport report;
+
+    private SourceCheck(ServerConnection source, TemporaryServer vedette, Path directory, MigrationReport report) {
+        this.source = source;
+        this.vedette = vedette;
+        this.directory = directory;
+        this.report = report;
+    }
+
+    /** Prints the report and returns the exit status. */
+    static int run(ConnectionOptions options, PrintWriter out) throws ToolException {
+        options.validate();
+
+        try (Connector connector = new Connector(options);
+                ServerConnection source = connector.open();
+                Staging staging = Staging.temporary("check")) {
+            try (TemporaryServer vedette = staging.emptyServer()) {
+                vedette.start();
+                MigrationReport report = new MigrationReport(out);
+                new SourceCheck(source, vedette, staging.file(""), report).checkAll(staging.file("snapshot"));
+                return report.finish(source.address());
+            }
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot check the source", failure);
+        } catch (InvalidConfigException | CompletionException failure) {
+            throw ToolException.failed("cannot run a temporary server: " + failure.getMessage());
+        }
+    }
+
+    private void checkAll(Path snapshot) throws IOException, ToolException {
+        if (source.call("PING") instanceof Reply.Error(String error) && error.startsWith("NOAUTH")) {
+            throw ToolException.failed(
+                    source.address() + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
+        }
+        identify();
+        modules();
+        commands();
+        directives();
+        users();
+        // Last, because the connection carries no replies after PSYNC.
+        data(snapshot);
+    }
+
+    /** Returns the source's reply. If it is an error, reports the part as not checked and returns an empty array. */
+    private Reply query(String part, String... command) throws IOException {
+        Reply reply = source.call(command);
+        if (reply instanceof Reply.Error(String error)) {
+            report.unchecked(part, error);
+            return new Reply.Array(List.of());
+        }
+        return reply;
+    }
+
+    private static String text(Reply reply) {
+        return Objects.requireNonNullElse(reply.byteText(), "");
+    }
+
+    private void identify() throws IOException, ToolException {
+        InfoFields info = InfoFields.parse(text(query("version", "INFO")));
+        if (info.text("redis_mode").equals("sentinel")
+                || info.text("server_mode").equals("sentinel")) {
+            throw ToolException.usage(source.address() + " is a sentinel; specify its master or a replica");
+        }
+        for (String product : List.of("Vedette", "Valkey", "Redis")) {
+            String version = info.text(product.toLowerCase(Locale.ROOT) + "_version");
+            if (!version.isEmpty()) {
+                report.print("Source", source.address() + " is " + product + " " + version);
+                break;
+            }
+        }
+        if (info.number("cluster_enabled", 0) != 0) {
+            report.note(
+                    "the source is a cluster node, and only this node was checked; check each master, then copy the data with"
+                            + " 'vedette cluster import TARGET --from " + source.address() + "'");
+        }
+        if (info.text("role").equals("slave")) {
+            report.note("the source is a replica, so the commands of its master's clients were not checked");
+        }
+        if (info.number("number_of_cached_scripts", 0) > 0) {
+            report.note("cached scripts are not replicated; clients must resend them after NOSCRIPT");
+        }
+    }
+
+    private void modules() throws IOException {
+        // A server without the MODULE command shows its modules through their data and commands.
+        for (Reply module : source.call("MODULE", "LIST").elements()) {
+            List<Reply> fields = module.elements();
+            String name = fields.size() > 1 ? text(fields.get(1)) : "";
+            if (!name.equals("lua") && !name.equals("vectorset")) {
+                report.note("the module " + name + " is loaded on the source, and Vedette has no modules");
+            }
+        }
+    }
+
+    private void commands() throws IOException {
+        Set<String> known = vedette.call(List.of("COMMAND", "LIST")).elements().stream()
+                .map(SourceCheck::text)
+                .collect(Collectors.toSet());
+        text(query("commands in use", "INFO", "commandstats"))
+                .lines()
+                .sorted()
+                .map(COMMAND_STAT::matcher)
+                .filter(stat -> stat.matches() && !known.contains(ByteText.lower(stat.group(1))))
+                .forEach(stat -> report.problem("Vedette lacks the command "
+                        + stat.group(1).replace('|', ' ').toUpperCase(Locale.ROOT) + " (calls on the source: "
+                        + stat.group(2) + ")"));
+    }
+
+    private void directives() throws IOException {
+        List<Reply> pairs = query("settings", "CONFIG", "GET", "*").elements();
+        Map<String, String> values = new TreeMap<>();
+        for (int i = 0; i + 1 < pairs.size(); i += 2) {
+            values.put(ByteText.lower(text(pairs.get(i))), text(pairs.get(i + 1)));
+        }
+        Set<String> seen = new HashSet<>();
+        values.forEach((name, value) -> {
+            String directive = ServerEngine.get().directiveName(name);
+            if (directive == null) {
+                report.note("Vedette does not know the directive " + name + "; remove it from the configuration file");
+            } else if (!value.isEmpty() && !LOCAL_DIRECTIVES.contains(directive) && seen.add(directive)) {
+                directive(name, value);
+            }
+        });
+    }
+
+    private void directive(String name, String value) {
+        try {
+            ServerEngine.get()
+                    .config(directory, name + " " + Quoting.quote(value))
+                    .missingFeatures()
+                    .forEach(report::note);
+        } catch (InvalidConfigException refused) {
+            // The earlier lines quote the value, which may be a password.
+            report.problem("Vedette refuses the source's value of " + name + ": "
+                    + refused.text().strip().lines().toList().getLast());
+        }
+    }
+
+    private void users() throws IOException {
+        List<Reply> lines = query("ACL users", "ACL", "LIST").elements();
+        for (Reply line : lines) {
+            List<String> words = List.of(text(line).split(" "));
+            List<String> command = new ArrayList<>(List.of("ACL", "SETUSER", "checked", "reset"));
+            words.stream().skip(2).forEach(command::add);
+            if (words.size() > 1 && vedette.call(command) instanceof Reply.Error(String error)) {
+                report.problem("Vedette refuses the rules of ACL user " + words.get(1) + ": " + error);
+            }
+        }
+        if (lines.size() > 1) {
+            report.note("ACL users are not replicated; copy the source's ACL file or 'user' lines");
+        }
+    }
+
+    private void data(Path snapshot) throws IOException {
+        try (FileChannel file = FileChannel.open(snapshot, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            SnapshotDownload.run(source, file);
+        } catch (ToolException refused) {
+            report.unchecked("data", refused.getMessage() + ". A migration by replication needs this snapshot too");
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(snapshot);
+                StatusLine _ = StatusLine.ofFile("Reading", snapshot, channel)) {
+            vedette.survey(new RdbReader(RdbSource.of(channel)), report);
+        } catch (RdbFormatException invalid) {
+            report.problem("Vedette cannot load the snapshot: " + Verification.reason(invalid));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.vedette.tools.backup;
+
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The output streams and exit statuses that the commands share. */
+@Command(
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        usageHelpWidth = 100,
+        exitCodeOnExecutionException = ToolException.FAILED,
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {
+            "0:Success",
+            "1:The data is damaged, unsupported or different, or a migration source has problems",
+            "2:Invalid arguments",
+            "3:A file, network or server error",
+            "4:Refused as unsafe or impossible; nothing was changed"
+        })
+public abstract class Tool implements Callable<Integer> {
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    protected Tool() {}
+
+    /** Runs the command and returns its exit status. */
+    protected abstract int run(PrintWriter out) throws ToolException;
+
+    @Override
+    public final Integer call() {
+        StatusLine.drawOn(spec().commandLine().getErr());
+        try {
+            return run(spec().commandLine().getOut());
+        } catch (ToolException failure) {
+            return report(failure);
+        } catch (OutOfMemoryError full) {
+            return report(ToolException.failed("out of memory; raise the limit with VEDETTE_JAVA_OPTS=-Xmx<size>"));
+        }
+    }
+
+    /** Prints the failure to standard error and returns its exit status. */
+    final int report(ToolException failure) {
+        spec().commandLine().getErr().println("vedette " + commandName() + ": " + failure.getMessage());
+        return failure.status();
+    }
+
+    /** Returns the command's name as typed after {@code vedette}. */
+    protected String commandName() {
+        return spec().name();
+    }
+
+    private CommandSpec spec() {
+        return Objects.requireNonNull(spec, "injected by picocli");
+    }
+}

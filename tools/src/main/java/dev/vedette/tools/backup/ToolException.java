@@ -1,0 +1,52 @@
+package dev.vedette.tools.backup;
+
+import dev.vedette.file.ConfigurationFile;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+
+/** An expected failure of a command: a message for the operator and an exit status. */
+public final class ToolException extends Exception {
+
+    public static final int DAMAGED = 1;
+    static final int USAGE = 2;
+    static final int FAILED = 3;
+    static final int REFUSED = 4;
+
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+
+    private ToolException(int status, String message) {
+        super(message);
+        this.status = status;
+    }
+
+    public static ToolException damaged(String message) {
+        return new ToolException(DAMAGED, message);
+    }
+
+    public static ToolException usage(String message) {
+        return new ToolException(USAGE, message);
+    }
+
+    /** A file, network or server error. */
+    public static ToolException failed(String message) {
+        return new ToolException(FAILED, message);
+    }
+
+    /** Appends the OS error, and the file that it concerns unless the message names that already. */
+    public static ToolException failed(String message, IOException cause) {
+        String file = cause instanceof FileSystemException named ? named.getFile() : null;
+        String where = file == null || message.endsWith(file) ? "" : file + ": ";
+        return failed(message + ": " + where + ConfigurationFile.reason(cause));
+    }
+
+    /** The request is unsafe or cannot be honored. */
+    public static ToolException refused(String message) {
+        return new ToolException(REFUSED, message);
+    }
+
+    int status() {
+        return status;
+    }
+}

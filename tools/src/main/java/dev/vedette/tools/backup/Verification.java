@@ -1,0 +1,157 @@
+package dev.vedette.tools.backup;
+
+import static dev.vedette.tools.backup.DurableFiles.name;
+
+import dev.vedette.syntax.ByteText;
+import dev.vedette.tools.backup.FileReport.Damage;
+import dev.vedette.tools.backup.FileReport.Kind;
+import dev.vedette.tools.host.ServerDirectives;
+import dev.vedette.wire.rdb.RdbFormatException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies the files of a data set without changing them. */
+final class Verification {
+
+    /** The first bytes of compressed files, in hexadecimal. */
+    private static final Map<String, String> COMPRESSIONS = Map.of(
+            "1f8b08", "gzip", "28b52f", "zstd", "fd377a", "xz", "425a68", "bzip2", "504b03", "zip", "04224d", "lz4");
+
+    private Verification() {}
+
+    /** Reports on each file in load order, and stops at the timeline's target. */
+    static List<FileReport> of(DataFiles files, ServerDirectives config, Timeline timeline) throws IOException {
+        List<FileReport> reports = new ArrayList<>();
+        for (DataFiles.Part part : files.parts()) {
+            if (!timeline.isPastTarget()) {
+                timeline.beginFile();
+                reports.add(verify(part, files.hasManifest(), config, timeline));
+            }
+        }
+        return reports;
+    }
+
+    private static FileReport verify(DataFiles.Part part, boolean listed, ServerDirectives config, Timeline timeline)
+            throws IOException {
+        Path file = part.file();
+        if (Files.notExists(file) || Files.isDirectory(file)) {
+            return FileReport.unrepairable(part, 0, "the manifest lists this file, but it is missing");
+        }
+        String compression = COMPRESSIONS.get(HexFormat.of().formatHex(bytesAt(file, 0, 3)));
+        if (compression != null) {
+            return FileReport.refused(
+                    part,
+                    new Damage(
+                            Kind.UNLOADABLE,
+                            -1,
+                            "the file is compressed with " + compression + "; decompress it first"));
+        }
+        if (!part.isBase() || !startsWithRdb(file, listed)) {
+            return new CommandScan(config, timeline).read(part, null);
+        }
+        VerifiedRdb rdb;
+        try {
+            rdb = scan(file, config);
+        } catch (RdbFormatException invalid) {
+            boolean isOtherFile = invalid.kind() == RdbFormatException.Kind.SIGNATURE
+                    && !listed
+                    && !name(file).contains(".rdb");
+            return FileReport.refused(
+                    part,
+                    isOtherFile
+                            ? new Damage(Kind.UNLOADABLE, -1, "no RDB signature and no AOF commands")
+                            : Damage.of(invalid));
+        }
+        Damage refusal = loaderRefusal(rdb, config);
+        if (refusal != null) {
+            return FileReport.refused(part, refusal);
+        }
+        timeline.snapshot(rdb.createdSeconds());
+        if (listed || isPreamble(file, rdb.bytes(), config)) {
+            return new CommandScan(config, timeline).read(part, rdb);
+        }
+        long padding = Files.size(file) - rdb.bytes();
+        return FileReport.ofDump(
+                part, padding == 0 ? rdb : rdb.withRemark(padding + " bytes after the RDB data are ignored"));
+    }
+
+    private static VerifiedRdb scan(Path file, ServerDirectives config) throws IOException {
+        try {
+            return RdbScan.read(file);
+        } catch (RdbFormatException invalid) {
+            if (invalid.kind() != RdbFormatException.Kind.CHECKSUM || config.getBool("rdbchecksum")) {
+                throw invalid;
+            }
+            return RdbScan.read(file, false)
+                    .withRemark("WARNING: the stored checksum is wrong, which 'rdbchecksum no' ignores");
+        }
+    }
+
+    /** Runs the checks that a server applies before it replaces its data with a dump. */
+    private static @Nullable Damage loaderRefusal(VerifiedRdb rdb, ServerDirectives config) throws IOException {
+        try (FileChannel channel = FileChannel.open(rdb.path());
+                StatusLine _ = StatusLine.ofFile("Verifying", rdb.path(), channel)) {
+            ServerDirectives.DumpProblem problem = config.verifyDump(channel);
+            if (problem != null) {
+                return new Damage(
+                        problem.isDamage() ? Kind.UNREPAIRABLE : Kind.UNLOADABLE, problem.offset(), problem.reason());
+            }
+        }
+        String error = LibraryCheck.firstError(rdb.libraries());
+        return error == null ? null : new Damage(Kind.UNLOADABLE, -1, error);
+    }
+
+    /**
+     * Returns whether a server would replay the bytes after the file's RDB data as commands. It does so in an AOF, and ignores them
+     * in a dump. The content decides only if the name does not.
+     */
+    static boolean isPreamble(Path file, long rdbBytes, ServerDirectives config) throws IOException {
+        String next = ByteText.of(bytesAt(file, rdbBytes, 16));
+        String name = ByteText.encode(name(file));
+        if (next.isEmpty() || name.endsWith(".rdb") || name.equals(config.getString("dbfilename"))) {
+            return false;
+        }
+        return name.contains(".aof")
+                || name.equals(config.getString("appendfilename"))
+                || next.matches("(?s)(\\*\\d+\r\n|#[A-Z]).*");
+    }
+
+    private static byte[] bytesAt(Path file, long offset, int count) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(offset);
+            return in.readNBytes(count);
+        }
+    }
+
+    /** Also uses the name, so that an empty or overwritten RDB file does not pass for an AOF with a damaged tail. */
+    private static boolean startsWithRdb(Path file, boolean listed) throws IOException {
+        int first;
+        try (InputStream in = Files.newInputStream(file)) {
+            first = in.read();
+        }
+        if (first == 'R' || first == 'V' || name(file).endsWith(".rdb")) {
+            return true;
+        }
+        return first != '*' && first != '#' && !listed && !name(file).endsWith(".aof");
+    }
+
+    static String reason(RdbFormatException invalid) {
+        return switch (invalid.kind()) {
+            case SIGNATURE -> "no RDB signature";
+            case UNEXPECTED_EOF -> "the RDB data is truncated";
+            case CHECKSUM -> "checksum mismatch; the damage can be anywhere before this offset";
+            case VERSION -> invalid.getMessage() + " (it may be intact and from a newer server)";
+            case CORRUPT ->
+                String.valueOf(invalid.getMessage())
+                        .replaceFirst("^Internal error in RDB.*? -> ", "invalid RDB data: ");
+        };
+    }
+}

@@ -1,0 +1,74 @@
+package dev.vedette.tools.host;
+
+import dev.vedette.wire.rdb.RdbReader;
+import dev.vedette.wire.rdb.RdbSink;
+import dev.vedette.wire.rdb.ServerVersion;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The server's own parsers and loaders, for tools that must agree with a server. */
+public interface ServerEngine {
+
+    /** Returns the launcher's implementation. */
+    static ServerEngine get() {
+        final class Loaded {
+            static final ServerEngine INSTANCE = ServiceLoader.load(
+                            ServerEngine.class, ServerEngine.class.getClassLoader())
+                    .findFirst()
+                    .orElseThrow();
+        }
+        return Loaded.INSTANCE;
+    }
+
+    /** Parses another server's configuration file, followed by {@code overrides}, without side effects. */
+    ServerDirectives readConfig(@Nullable Path file, String overrides, Path workingDirectory)
+            throws InvalidConfigException;
+
+    /** Parses configuration lines as a starting server does. */
+    ServerDirectives config(Path directory, String... lines) throws InvalidConfigException;
+
+    ServerDirectives defaults(Path directory);
+
+    /** Returns the data directory of a server with these arguments, or null if it reads standard input. */
+    @Nullable
+    Path dataDirectory(List<String> arguments, Path workingDirectory) throws InvalidConfigException;
+
+    /** Returns the main name of a directive or alias, or null if it is unknown. */
+    @Nullable
+    String directiveName(String name);
+
+    /** Returns whether a server has a command with this lower-case name. */
+    boolean hasCommand(String name);
+
+    /** A file that an AOF manifest lists, with its sequence number. */
+    record AofPart(String file, long number, boolean isBase) {}
+
+    /** The files of a manifest in load order, or an error that starts with its line number. */
+    record AofListing(List<AofPart> parts, @Nullable String error) {}
+
+    AofListing parseManifest(String text);
+
+    /** Reads an AOF from the given offset. The caller closes the file. */
+    AofCommands readAof(FileChannel file, long offset);
+
+    /**
+     * Rewrites a dump for another server, and returns the number of keys written.
+     *
+     * @param omitted receives a description of each part that the target cannot hold
+     * @param notes receives a description of other parts that need attention
+     */
+    long convert(RdbReader from, ServerVersion target, RdbSink to, Consumer<String> omitted, Consumer<String> notes)
+            throws IOException;
+
+    /** Hashes the content of DUMP payloads, which different servers encode differently. Not thread-safe. */
+    interface PayloadHasher {
+        KeyState of(byte[] payload, long expireAtMillis) throws IOException;
+    }
+
+    PayloadHasher newPayloadHasher();
+}

@@ -1,0 +1,86 @@
+package dev.vedette.tools.shards;
+
+import dev.vedette.file.Fsync;
+import dev.vedette.tools.backup.DurableFiles;
+import dev.vedette.tools.backup.ServerConnection;
+import dev.vedette.tools.backup.SnapshotDownload;
+import dev.vedette.tools.backup.Staging;
+import dev.vedette.tools.backup.ToolException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code vedette cluster backup}. */
+@Command(
+        name = "backup",
+        description = "Writes a verified snapshot of every shard to a new directory. Also works with Redis and Valkey.")
+final class ClusterBackupCommand extends ClusterTool {
+
+    private static final long POLL_MILLIS = 20;
+
+    @Parameters(index = "0", paramLabel = "HOST:PORT", description = ANY_NODE)
+    private String seed = "";
+
+    @Parameters(index = "1", paramLabel = "DIR", description = "The backup directory, which must not exist.")
+    private Path destination = Path.of("");
+
+    @Override
+    int run(NodeConnections nodes, PrintWriter out) throws ToolException {
+        if (Files.exists(destination, LinkOption.NOFOLLOW_LINKS)) {
+            throw ToolException.refused(destination + " exists");
+        }
+        SourceMasters source = SourceMasters.of(nodes, NodeAddress.parse(seed));
+        Instant created = Instant.now();
+        try (Staging staging = Staging.in(DurableFiles.parent(destination), "backup")) {
+            Path directory = Files.createDirectory(staging.file("partial"));
+            List<BackupManifest.Part> parts = download(nodes, source.masters(), directory, out);
+            source.requireUnchanged();
+            Path manifest = directory.resolve(BackupManifest.FILE_NAME);
+            Files.writeString(manifest, new BackupManifest(parts).toJson(created));
+            Fsync.path(manifest);
+            DurableFiles.publish(directory, destination);
+            out.println("Backed up " + Table.count(parts.size(), "shard") + " ("
+                    + parts.stream().mapToLong(BackupManifest.Part::bytes).sum() + " bytes) to " + destination);
+            return 0;
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot write " + destination, failure);
+        }
+    }
+
+    /** Starts all snapshots together, so that their snapshot points are close. */
+    private static List<BackupManifest.Part> download(
+            NodeConnections nodes, List<Member> masters, Path directory, PrintWriter out) throws ToolException {
+        List<Background<BackupManifest.Part>> downloads = new ArrayList<>();
+        for (Member master : masters) {
+            Path file = directory.resolve("shard-" + (downloads.size() + 1) + ".rdb");
+            downloads.add(new Background<>(() -> {
+                try (ServerConnection server = nodes.open(master.address())) {
+                    SnapshotDownload.to(file, server, false);
+                }
+                Fsync.path(file);
+                return new BackupManifest.Part(file, master.slots(), Files.size(file));
+            }));
+        }
+        ProgressBar bar = new ProgressBar(out);
+        try {
+            for (int done = 0; done < downloads.size(); ) {
+                nodes.pause(POLL_MILLIS);
+                done = 0;
+                for (Background<BackupManifest.Part> download : downloads) {
+                    done += download.isDone() ? 1 : 0;
+                }
+                bar.show(done, downloads.size(), done + "/" + downloads.size() + " shards");
+            }
+        } finally {
+            bar.end();
+        }
+        return downloads.stream().map(Background::result).toList();
+    }
+}

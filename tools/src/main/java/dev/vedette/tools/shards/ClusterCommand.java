@@ -1,0 +1,74 @@
+package dev.vedette.tools.shards;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code vedette cluster}: the parent of the commands that manage a cluster. */
+@Command(
+        name = "cluster",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            CreateCommand.class,
+            ReconcileCommand.class,
+            StatusCommand.class,
+            AddShardCommand.class,
+            RemoveShardCommand.class,
+            RebalanceCommand.class,
+            ClusterBackupCommand.class,
+            ClusterRestoreCommand.class,
+            ImportCommand.class,
+            ExportCommand.class
+        },
+        description = "Creates, reshards, backs up and fills a cluster of servers with 'cluster-enabled yes'.")
+public final class ClusterCommand {
+
+    /** False if the command runs inside a program that has a log of its own. */
+    final boolean ownsProcess;
+
+    /** Instantiated by picocli. */
+    public ClusterCommand() {
+        this(true);
+    }
+
+    private ClusterCommand(boolean ownsProcess) {
+        this.ownsProcess = ownsProcess;
+    }
+
+    /** Runs {@code vedette cluster} in this process and returns its exit status. Errors go to {@code out} too. */
+    public static int execute(List<String> arguments, PrintWriter out) {
+        return new CommandLine(new ClusterCommand(false))
+                .setOut(out)
+                .setErr(out)
+                .execute(arguments.toArray(String[]::new));
+    }
+
+    /**
+     * Runs {@code vedette cluster create} in this process, and returns when the cluster serves all slots.
+     *
+     * @param arguments the arguments after {@code create}
+     * @param waiting receives the reasons for long waits
+     */
+    public static void create(List<String> arguments, Consumer<String> waiting) throws IOException {
+        StringWriter output = new StringWriter();
+        PrintWriter filter = new PrintWriter(output) {
+            @Override
+            public void println(String line) {
+                if (line.startsWith(NodeConnections.WAITING)) {
+                    waiting.accept(line.substring(NodeConnections.WAITING.length()));
+                } else {
+                    super.println(line);
+                }
+            }
+        };
+        if (execute(Stream.concat(Stream.of("create"), arguments.stream()).toList(), filter) != 0) {
+            throw new IOException(output.toString().strip());
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.vedette.tools.shards;
+
+import dev.vedette.tools.backup.Connector;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.Tool;
+import dev.vedette.tools.backup.ToolException;
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** The connection options and exit statuses that the cluster commands share. */
+@Command(
+        exitCodeList = {
+            "0:Success",
+            "1:The cluster has problems, or a backup is damaged",
+            "2:Invalid arguments",
+            "3:A file, network or server error",
+            "4:Refused as unsafe or impossible; nothing was changed"
+        })
+abstract class ClusterTool extends Tool {
+
+    static final String ANY_NODE = "Any node of the cluster.";
+
+    @Mixin
+    final CredentialOptions access = new CredentialOptions();
+
+    @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
+    boolean help;
+
+    @ParentCommand
+    private @Nullable ClusterCommand parent;
+
+    /** Receives the libraries' warnings. */
+    System.Logger log = System.getLogger("vedette");
+
+    /** Runs the command and returns its exit status. */
+    abstract int run(NodeConnections nodes, PrintWriter out) throws ToolException;
+
+    @Override
+    protected final int run(PrintWriter out) throws ToolException {
+        if (parent == null || parent.ownsProcess) {
+            log = Connector.logOnlyWarnings();
+        }
+        try (NodeConnections nodes = new NodeConnections(access, out)) {
+            return run(nodes, out);
+        }
+    }
+
+    @Override
+    protected final String commandName() {
+        return "cluster " + super.commandName();
+    }
+}

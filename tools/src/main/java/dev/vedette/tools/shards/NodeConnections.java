@@ -1,0 +1,289 @@
+package dev.vedette.tools.shards;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.Connector;
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.RestoreTarget;
+import dev.vedette.tools.backup.ServerConnection;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapJson;
+import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.RespEncoder;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sends commands to nodes over cached connections, and turns failures into messages that name the node. One thread. */
+final class NodeConnections implements AutoCloseable {
+
+    static final String WAITING = "Waiting: ";
+
+    private static final long POLL_MILLIS = 50;
+    private static final Pattern TRANSIENT =
+            Pattern.compile("^(CLUSTERDOWN|LOADING|TRYAGAIN)|[Tt]imed out|[Tt]ry again");
+
+    /** A condition that is polled. */
+    @FunctionalInterface
+    interface Condition {
+        /** Returns null if the condition holds, or else what is still missing. */
+        @Nullable
+        String missing() throws ToolException;
+    }
+
+    private final Connector connector;
+    private final int timeoutSeconds;
+    private final PrintWriter out;
+    private final Map<NodeAddress, ServerConnection> connections = new HashMap<>();
+
+    /** Waits without output. */
+    NodeConnections(CredentialOptions access) throws ToolException {
+        this(access, new PrintWriter(Writer.nullWriter()));
+    }
+
+    /** @param out receives the reasons for long waits */
+    NodeConnections(CredentialOptions access, PrintWriter out) throws ToolException {
+        this(connector(access), access, out);
+    }
+
+    /** Takes ownership of the connector. */
+    NodeConnections(Connector connector, CredentialOptions access, PrintWriter out) {
+        this.connector = connector;
+        this.timeoutSeconds = access.timeoutSeconds();
+        this.out = out;
+    }
+
+    private static Connector connector(CredentialOptions access) throws ToolException {
+        access.validate();
+        return new Connector(access);
+    }
+
+    /** Opens a connection that the caller owns. Thread-safe. */
+    ServerConnection open(NodeAddress node) throws ToolException {
+        try {
+            return node.port() == NodeAddress.UNIX_SOCKET
+                    ? RestoreTarget.open(connector)
+                    : connector.open(node.host(), node.port());
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot connect to " + failure.getMessage());
+        }
+    }
+
+    /** Returns the reply, which may be an error. */
+    Reply send(NodeAddress node, String... command) throws ToolException {
+        return pipeline(node, RespEncoder.command(command), 1).getFirst();
+    }
+
+    /** Sends encoded commands and returns their replies, which may be errors. */
+    List<Reply> pipeline(NodeAddress node, Buffer commands, int count) throws ToolException {
+        ServerConnection connection = connections.get(node);
+        if (connection == null) {
+            connection = open(node);
+            connections.put(node, connection);
+        }
+        try {
+            connection.send(commands);
+            List<Reply> replies = new ArrayList<>();
+            while (replies.size() < count) {
+                replies.add(connection.reply());
+            }
+            return replies;
+        } catch (IOException failure) {
+            connections.remove(node);
+            connection.close();
+            throw ToolException.failed(node + ": " + failure.getMessage());
+        }
+    }
+
+    /** Returns the reply, and throws if it is an error. */
+    Reply call(NodeAddress node, String... command) throws ToolException {
+        String name = command[0].equals("CLUSTER") ? "CLUSTER " + command[1] : command[0];
+        return checked(node, name, send(node, command));
+    }
+
+    static Reply checked(NodeAddress node, String command, Reply reply) throws ToolException {
+        if (reply instanceof Reply.Error(String error)) {
+            String advice = error.startsWith("NOAUTH") ? " Use --password-file, --password or REDISCLI_AUTH." : "";
+            throw ToolException.failed(node + " refused " + command + ": " + error + advice);
+        }
+        return reply;
+    }
+
+    String text(NodeAddress node, String... command) throws ToolException {
+        return String.valueOf(call(node, command).text());
+    }
+
+    long number(NodeAddress node, String... command) throws ToolException {
+        return InfoFields.whole(text(node, command), 0);
+    }
+
+    InfoFields info(NodeAddress node) throws ToolException {
+        return InfoFields.parse(text(node, "INFO"));
+    }
+
+    /** Counts the keys of these slots, including those that a migration hides. */
+    long keysIn(NodeAddress node, SlotSet slots) throws ToolException {
+        Buffer commands = Buffer.buffer();
+        slots.bits().stream()
+                .forEach(slot -> commands.appendBuffer(
+                        RespEncoder.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot))));
+        long keys = 0;
+        for (Reply reply : pipeline(node, commands, slots.size())) {
+            keys += checked(node, "CLUSTER COUNTKEYSINSLOT", reply) instanceof Reply.Int(long count) ? count : 0;
+        }
+        return keys;
+    }
+
+    boolean isInClusterMode(NodeAddress node) throws ToolException {
+        return info(node).number("cluster_enabled", 0) == 1;
+    }
+
+    boolean isClusterUp(NodeAddress node) throws ToolException {
+        return text(node, "CLUSTER", "INFO").contains("cluster_state:ok");
+    }
+
+    /** Returns the node's map. Redis and Valkey have none. */
+    Optional<ClusterMap> map(NodeAddress node) throws ToolException {
+        return send(node, "CONTROL", "MAP") instanceof Reply.Bulk map
+                ? Optional.of(MapJson.read(String.valueOf(map.text()), ClusterMap.class))
+                : Optional.empty();
+    }
+
+    /** Returns the cluster as this node sees it. */
+    Layout layout(NodeAddress node) throws ToolException {
+        Reply reply = send(node, "CLUSTER", "NODES");
+        if (reply instanceof Reply.Error(String error) && error.contains("cluster support disabled")) {
+            throw ToolException.refused(node + " is not in cluster mode; start it with 'cluster-enabled yes'");
+        }
+        try {
+            return Layout.parse(
+                    String.valueOf(checked(node, "CLUSTER NODES", reply).text()), node);
+        } catch (IllegalArgumentException malformed) {
+            throw ToolException.failed(node + " sent an invalid reply to CLUSTER NODES: " + malformed.getMessage());
+        }
+    }
+
+    /** Returns the cluster as the first reachable one of its known members sees it now. */
+    Layout refresh(Layout known) throws ToolException {
+        try {
+            return layout(known.self().address());
+        } catch (ToolException first) {
+            for (Member member : known.members()) {
+                try {
+                    Layout seen = layout(member.address());
+                    if (seen.byId(known.self().id()) != null) {
+                        return seen;
+                    }
+                } catch (ToolException alsoUnreachable) {
+                    first.addSuppressed(alsoUnreachable);
+                }
+            }
+            throw first;
+        }
+    }
+
+    /** Polls until the condition holds. An unreachable node counts as not yet. Throws if the reason stays the same for the timeout. */
+    void await(Condition condition) throws ToolException {
+        Patience patience = patience();
+        while (true) {
+            String missing;
+            try {
+                missing = condition.missing();
+            } catch (ToolException failure) {
+                missing = failure.getMessage();
+            }
+            if (missing == null) {
+                return;
+            }
+            patience.observe(missing);
+            if (patience.isExhausted()) {
+                throw ToolException.failed("gave up after " + timeoutSeconds + " s without progress: " + missing);
+            }
+            if (patience.shouldReport()) {
+                out.println(WAITING + missing);
+                out.flush();
+            }
+            pause(POLL_MILLIS);
+        }
+    }
+
+    Patience patience() {
+        return new Patience(Duration.ofSeconds(timeoutSeconds), System::nanoTime);
+    }
+
+    /** Sends a repeatable change of the map until the voters commit or refuse it. */
+    void commit(NodeAddress node, String... command) throws ToolException {
+        AtomicReference<Reply> reply = new AtomicReference<>();
+        await(() -> {
+            reply.set(send(node, command));
+            return reply.get() instanceof Reply.Error(String error)
+                            && TRANSIENT.matcher(error).find()
+                    ? node + " has not completed " + String.join(" ", command) + ": " + error
+                    : null;
+        });
+        checked(node, command[0] + " " + command[1], Objects.requireNonNull(reply.get()));
+    }
+
+    /** Returns the value of a directive, or an empty string if the node does not reveal it. */
+    String setting(NodeAddress node, String directive) throws ToolException {
+        return fields(send(node, "CONFIG", "GET", directive)).getOrDefault(directive, "");
+    }
+
+    /** Returns the number of keys by database name, such as {@code db0}. */
+    static Map<String, Long> keysByDatabase(InfoFields info) {
+        Map<String, Long> keys = new TreeMap<>();
+        info.sections().values().stream()
+                .flatMap(section -> section.keySet().stream())
+                .filter(field -> field.matches("db[0-9]+"))
+                .forEach(field -> keys.put(
+                        field,
+                        InfoFields.whole(InfoFields.parts(info.text(field)).getOrDefault("keys", ""), 0)));
+        return keys;
+    }
+
+    /** Waits between two polls. */
+    void pause(long millis) {
+        connector.timer(millis).await();
+    }
+
+    /** Converts a reply of alternating names and values. */
+    static Map<String, String> fields(Reply pairs) {
+        Map<String, String> fields = new HashMap<>();
+        List<Reply> elements = pairs.elements();
+        for (int i = 0; i + 1 < elements.size(); i += 2) {
+            fields.put(
+                    String.valueOf(elements.get(i).text()),
+                    String.valueOf(elements.get(i + 1).text()));
+        }
+        return fields;
+    }
+
+    /** Returns the command followed by the first and last slot of each range. */
+    static String[] withRanges(SlotSet slots, String... command) {
+        return Stream.concat(
+                        Stream.of(command),
+                        slots.ranges().stream()
+                                .flatMap(range -> Stream.of(range.first(), range.last()))
+                                .map(String::valueOf))
+                .toArray(String[]::new);
+    }
+
+    @Override
+    public void close() {
+        connector.close();
+    }
+}

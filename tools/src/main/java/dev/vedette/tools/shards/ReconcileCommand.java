@@ -1,0 +1,142 @@
+package dev.vedette.tools.shards;
+
+import dev.vedette.tools.backup.CredentialOptions;
+import dev.vedette.tools.backup.ToolException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code vedette cluster reconcile}. */
+@Command(
+        name = "reconcile",
+        description =
+                "Creates, finishes or extends a cluster until it uses all these servers. Safe to repeat; removes no running node.")
+final class ReconcileCommand extends ClusterTool {
+
+    @Parameters(paramLabel = "HOST:PORT", arity = "1..*", description = "All servers: the members and the empty ones.")
+    private List<String> given = List.of();
+
+    @Option(
+            names = "--replicas",
+            paramLabel = "COUNT",
+            description = "Replicas per shard, which determines the number of shards. Default: ${DEFAULT-VALUE}")
+    private int replicas = 1;
+
+    @Option(names = "--no-rebalance", description = "Move no slots between shards.")
+    private boolean withoutMoves;
+
+    @Mixin
+    private final Resharding.Options options = new Resharding.Options();
+
+    @Override
+    int run(NodeConnections nodes, PrintWriter out) throws ToolException {
+        CredentialOptions.require(
+                replicas >= 0 && replicas < given.size(), "--replicas must be between 0 and " + (given.size() - 1));
+        List<Layout> views = new ArrayList<>();
+        for (NodeAddress address : NodeAddress.parse(given)) {
+            nodes.await(() -> nodes.info(address).number("loading", 0) == 0
+                    ? null
+                    : address + " is loading" + ConnectedReplicas.syncProgress(nodes.info(address)));
+            views.add(nodes.layout(address));
+        }
+        Layout cluster = Collections.max(
+                views,
+                Comparator.comparingInt((Layout view) -> view.members().size())
+                        .thenComparingInt(view -> view.self().slots().size()));
+        Layout servers = new Layout(views.stream().map(Layout::self).toList());
+        requireOneCluster(nodes, cluster, views, servers);
+        List<Placement.Group> shards = Completion.plan(servers.members(), replicas);
+        Table table = new Table("MASTER", "REPLICAS");
+        shards.forEach(shard -> table.add(
+                shard.master(),
+                shard.replicas().stream().map(NodeAddress::toString).collect(Collectors.joining(" "))));
+        table.print(out);
+        if (options.dryRun) {
+            out.println("Dry run: nothing was changed.");
+            return 0;
+        }
+        NodeAddress seed = cluster.self().address();
+        forgetReplaced(nodes, cluster, servers);
+        form(nodes, seed, servers, shards, out);
+        if (!withoutMoves) {
+            Resharding resharding = new Resharding(nodes, nodes.layout(seed), options, out);
+            resharding.perform(resharding.plan(resharding.shares(Map.of()), Map.of()));
+        }
+        out.println("The cluster has " + Table.count(shards.size(), "shard") + " on "
+                + Table.count(views.size(), "node") + ".");
+        return 0;
+    }
+
+    private static void requireOneCluster(NodeConnections nodes, Layout cluster, List<Layout> views, Layout servers)
+            throws ToolException {
+        CredentialOptions.require(
+                servers.members().stream().map(Member::id).distinct().count() == views.size(),
+                "a server is listed twice");
+        for (Layout view : views) {
+            Member self = view.self();
+            if (cluster.byId(self.id()) == null
+                    && (view.members().size() > 1
+                            || !NodeConnections.keysByDatabase(nodes.info(self.address()))
+                                    .isEmpty())) {
+                throw ToolException.refused(self
+                        + " has keys or belongs to another cluster; run FLUSHALL and CLUSTER RESET on it to reuse it");
+            }
+        }
+        for (Member member : cluster.members()) {
+            if (servers.byId(member.id()) == null
+                    && member.isMaster()
+                    && !(member.isFailed() && member.slots().isEmpty())) {
+                throw ToolException.refused("the master " + member + " (" + member.shortId()
+                        + ") is not among the servers; list it, or wait for its failover");
+            }
+        }
+    }
+
+    /** A server that has lost its disk returns as a new node at the same address. */
+    private static void forgetReplaced(NodeConnections nodes, Layout cluster, Layout servers) throws ToolException {
+        for (Member member : cluster.members()) {
+            NodeAddress address = member.address();
+            if (servers.byId(member.id()) == null
+                    && servers.members().stream()
+                            .map(Member::address)
+                            .anyMatch(other ->
+                                    other.port() == address.port() && other.ip().equals(address.ip()))) {
+                nodes.commit(cluster.self().address(), "CLUSTER", "FORGET", member.id());
+            }
+        }
+    }
+
+    private static void form(
+            NodeConnections nodes, NodeAddress seed, Layout servers, List<Placement.Group> shards, PrintWriter out)
+            throws ToolException {
+        FunctionLibraries libraries = FunctionLibraries.ofNewcomers(nodes, List.of(seed));
+        Formation formation = new Formation(nodes);
+        servers.members().forEach(formation::add);
+        formation.join(seed);
+        List<NodeAddress> masters =
+                servers.masters().stream().map(Member::address).toList();
+        for (Placement.Group shard : shards) {
+            if (!shard.slots().isEmpty()) {
+                nodes.call(shard.master(), NodeConnections.withRanges(shard.slots(), "CLUSTER", "ADDSLOTSRANGE"));
+            }
+            formation.replicate(
+                    shard.master(),
+                    shard.replicas().stream().filter(masters::contains).toList());
+        }
+        for (Placement.Group shard : shards) {
+            formation.awaitReady(shard.master(), shard.replicas());
+            if (!shard.slots().isEmpty()) {
+                libraries.copyTo(nodes, shard.master(), false, out);
+            }
+        }
+        formation.awaitVoters(seed);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.vedette.tools.shards;
+
+import dev.vedette.info.InfoFields;
+import dev.vedette.tools.backup.ToolException;
+import dev.vedette.topology.SlotSet;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code vedette cluster status}. */
+@Command(
+        name = "status",
+        description = "Shows shards, nodes, migrations and problems. Exits with 1 if there are problems.")
+final class StatusCommand extends ClusterTool {
+
+    @Parameters(paramLabel = "HOST:PORT", description = ANY_NODE)
+    private String seed = "";
+
+    private final Table table = new Table("NODE", "ID", "ROLE", "STATE", "KEYS", "MEMORY", "OPS/S", "SLOTS");
+    private final List<String> migrations = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+
+    @Override
+    int run(NodeConnections nodes, PrintWriter out) throws ToolException {
+        Layout layout = nodes.layout(NodeAddress.parse(seed));
+        for (Member master : layout.masters()) {
+            add(nodes, layout, master);
+            for (Member replica : layout.replicasOf(master)) {
+                add(nodes, layout, replica);
+            }
+        }
+        if (!layout.unassigned().isEmpty()) {
+            problems.add("no node owns the slots " + Table.slots(layout.unassigned()));
+        }
+        table.print(out);
+        migrations.forEach(migration -> out.println("Migration: " + migration));
+        problems.forEach(problem -> out.println("Problem: " + problem));
+        out.println(Table.count(layout.masters().size(), "shard") + ", "
+                + Table.count(layout.members().size(), "node") + ", "
+                + (problems.isEmpty() ? "no problems" : Table.count(problems.size(), "problem")) + ".");
+        return problems.isEmpty() ? 0 : ToolException.DAMAGED;
+    }
+
+    private void add(NodeConnections nodes, Layout layout, Member node) {
+        String role = node.isMaster() ? "master" : "replica";
+        String slots = node.isMaster() ? (node.slots().size() + " " + parenthesized(node.slots())) : "";
+        try {
+            InfoFields info = nodes.info(node.address());
+            String state = state(nodes, layout, node, info);
+            if (node.isMaster()) {
+                addMigrations(nodes, layout, node);
+            }
+            table.add(
+                    node,
+                    node.shortId(),
+                    role,
+                    state,
+                    InfoFields.parts(info.text("db0")).getOrDefault("keys", "0"),
+                    info.text("used_memory_human"),
+                    info.text("instantaneous_ops_per_sec"),
+                    slots);
+        } catch (ToolException failure) {
+            table.add(node, node.shortId(), role, "unreachable", "-", "-", "-", slots);
+            problems.add(failure.getMessage());
+        }
+    }
+
+    private static String parenthesized(SlotSet slots) {
+        return slots.isEmpty() ? "" : "(" + Table.slots(slots) + ")";
+    }
+
+    private String state(NodeConnections nodes, Layout layout, Member node, InfoFields info) throws ToolException {
+        Layout seen = nodes.layout(node.address());
+        if (!seen.self().id().equals(node.id())) {
+            return problem("replaced", node + " is node " + seen.self().shortId() + ", not " + node.shortId());
+        }
+        if (node.isFailed()) {
+            return problem("failed", "the cluster considers " + node + " down");
+        }
+        if (!nodes.isClusterUp(node.address())) {
+            return problem("down", node + " reports that the cluster is down");
+        }
+        // A migration may have ended since the first node was queried.
+        if (!seen.ownership().equals(layout.ownership())
+                && !seen.ownership().equals(nodes.refresh(layout).ownership())) {
+            return problem("outdated", node + " disagrees about the owners of slots");
+        }
+        if (!seen.self().openSlots().isEmpty()) {
+            return problem(
+                    "open slots", node + " is moving slots " + seen.self().openSlots() + " key by key");
+        }
+        if (!node.isMaster() && !info.text("master_link_status").equals("up")) {
+            return problem("not in sync", node + " is not synchronized with its master");
+        }
+        if (!info.text("quorum_blocked_reason").isEmpty()) {
+            return problem("no quorum", node + " refuses writes. " + info.text("quorum_blocked_advice"));
+        }
+        return "ok";
+    }
+
+    private String problem(String state, String description) {
+        problems.add(description);
+        return state;
+    }
+
+    private void addMigrations(NodeConnections nodes, Layout layout, Member source) throws ToolException {
+        for (Map<String, String> task : StableCluster.migrations(nodes, source.address())) {
+            if (source.id().equals(task.get("source"))) {
+                migrations.add("slots " + task.get("slots") + " from " + source + " to "
+                        + layout.byId(task.getOrDefault("dest", "")) + ", " + task.get("state") + ", "
+                        + task.getOrDefault("keys_copied", "?") + " of " + task.getOrDefault("keys_total", "?")
+                        + " keys");
+            }
+        }
+    }
+}

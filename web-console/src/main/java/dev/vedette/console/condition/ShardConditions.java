@@ -1,0 +1,128 @@
+package dev.vedette.console.condition;
+
+import dev.vedette.console.condition.Condition.Severity;
+import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.ClusterVoters;
+import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.ShardMap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks cluster mode: every slot is served, and every master considers the cluster up. */
+final class ShardConditions {
+    private ShardConditions() {}
+
+    static List<Condition> of(ClusterView view) {
+        List<Condition> found = new ArrayList<>();
+        List<NodeView> masters = view.nodes().stream()
+                .filter(node -> node.isReporting()
+                        && node.isClusterNode()
+                        && node.role().equals("master"))
+                .toList();
+        List<ShardMap> maps = view.shardMaps();
+        Set<String> uncovered = new HashSet<>();
+        for (ShardMap map : maps) {
+            if (map.assignedSlots() < ShardMap.SLOTS) {
+                List<String> ids = map.ids().toList();
+                uncovered.addAll(ids);
+                found.add(Condition.of(
+                        Severity.ALERT, "slots-unassigned", ids, "slots", ShardMap.SLOTS - map.assignedSlots()));
+            }
+        }
+        Set<String> mapped = maps.stream().flatMap(ShardMap::ids).collect(Collectors.toSet());
+        List<String> spares = masters.stream()
+                .filter(node -> !mapped.contains(node.id())
+                        && node.probed().shards() != null
+                        && node.probed().shards().isLoneAndEmpty())
+                .map(NodeView::id)
+                .toList();
+        add(
+                found,
+                Severity.ALERT,
+                "shard-failed",
+                maps.stream()
+                        .flatMap(map -> map.shards().stream())
+                        .filter(shard -> shard.slotCount() > 0)
+                        .flatMap(shard -> shard.master().stream())
+                        .filter(master -> master.health().startsWith("fail"))
+                        .map(ShardMap.Member::id));
+        down(
+                found,
+                masters.stream()
+                        .filter(node -> node.probed().clusterState().equals("fail")
+                                && !uncovered.contains(node.id())
+                                && !spares.contains(node.id()))
+                        .toList());
+        view.nodes().stream().filter(NodeView::isReporting).forEach(node -> voters(found, node, view));
+        add(found, Severity.INFO, "cluster-spare", spares.stream());
+        add(
+                found,
+                Severity.UNKNOWN,
+                "cluster-unknown",
+                masters.stream()
+                        .filter(node -> node.probed().clusterState().isEmpty() || maps.isEmpty())
+                        .map(NodeView::id));
+        // These nodes have just been discovered, and the first poll is still pending.
+        add(
+                found,
+                Severity.UNKNOWN,
+                "cluster-incomplete",
+                mapped.stream().filter(id -> view.node(id).isEmpty()).sorted());
+        add(
+                found,
+                Severity.INFO,
+                "shard-unreplicated",
+                maps.stream()
+                        .flatMap(map -> map.shards().stream())
+                        .filter(shard ->
+                                shard.slotCount() > 0 && shard.members().size() == 1)
+                        .map(shard -> shard.members().getFirst().id()));
+        return found;
+    }
+
+    private static void down(List<Condition> found, List<NodeView> masters) {
+        if (!masters.isEmpty()) {
+            String reason = masters.getFirst().info().text("cluster_state_reason");
+            found.add(Condition.worded(
+                    Severity.ALERT,
+                    "cluster-down",
+                    reason.isEmpty() ? "cluster-down" : "cluster-down.reason",
+                    TextFormats.ids(masters),
+                    "reason",
+                    reason));
+        }
+    }
+
+    /** A voter that the console cannot reach either is reported by {@link AbsenceRules}. */
+    private static void voters(List<Condition> found, NodeView reporter, ClusterView view) {
+        ClusterVoters voters = reporter.probed().voters();
+        if (!voters.hasLeader()) {
+            add(
+                    found,
+                    Severity.WARN,
+                    "voters-leaderless",
+                    voters.members().stream().map(ClusterVoters.Voter::id));
+        } else if (!voters.error().isEmpty()) {
+            found.add(Condition.of(Severity.WARN, "voters-error", List.of(reporter.id()), "error", voters.error()));
+        }
+        add(
+                found,
+                Severity.WARN,
+                "voter-unresponsive",
+                voters.members().stream()
+                        .filter(ClusterVoters.Voter::isUnresponsive)
+                        .map(ClusterVoters.Voter::id)
+                        .filter(id -> view.node(id).filter(NodeView::silent).isEmpty()));
+    }
+
+    private static void add(List<Condition> found, Severity severity, String code, Stream<String> ids) {
+        List<String> nodes = ids.toList();
+        if (!nodes.isEmpty()) {
+            found.add(Condition.of(severity, code, nodes));
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.vedette.console.traffic;
+
+import dev.vedette.console.client.Escapes;
+import dev.vedette.console.client.ReplyFields;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.resp.Reply;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Counts the accesses per key in MONITOR output. OBJECT FREQ would need an LFU eviction policy and a scan of all keys,
+ * whereas MONITOR works with every policy and distinguishes reads from writes.
+ */
+final class KeyAccessCounts {
+
+    private static final int SHOWN_MAX = 50;
+
+    /**
+     * Position of the numkeys argument, by command. Scripts are omitted because MONITOR shows the commands that they
+     * run.
+     */
+    private static final Map<String, Integer> KEY_COUNT_AT = Map.ofEntries(
+            Map.entry("zunion", 1),
+            Map.entry("zinter", 1),
+            Map.entry("zdiff", 1),
+            Map.entry("zintercard", 1),
+            Map.entry("sintercard", 1),
+            Map.entry("lmpop", 1),
+            Map.entry("zmpop", 1),
+            Map.entry("blmpop", 2),
+            Map.entry("bzmpop", 2),
+            Map.entry("zunionstore", 2),
+            Map.entry("zinterstore", 2),
+            Map.entry("zdiffstore", 2));
+
+    private record Spec(boolean writes, int first, int last, int step) {}
+
+    private record Uses(int all, int writes) {
+        Uses plus(Uses other) {
+            return new Uses(all + other.all, writes + other.writes);
+        }
+    }
+
+    private final Map<String, Spec> specs = new HashMap<>();
+    private final Map<String, Uses> uses = new HashMap<>();
+    private final long database;
+    private final String prefix;
+    private int commands;
+
+    /** Counts the keys of one database that start with a prefix; {@code commandTable} is the reply to COMMAND. */
+    KeyAccessCounts(Reply commandTable, long database, String prefix) {
+        this.database = database;
+        this.prefix = prefix;
+        for (Reply entry : commandTable.elements()) {
+            specs.put(
+                    ReplyFields.bytes(ReplyFields.at(entry, 0)),
+                    new Spec(
+                            ReplyFields.strings(ReplyFields.at(entry, 2)).contains("write"),
+                            (int) ReplyFields.number(ReplyFields.at(entry, 3)),
+                            (int) ReplyFields.number(ReplyFields.at(entry, 4)),
+                            (int) ReplyFields.number(ReplyFields.at(entry, 5))));
+        }
+    }
+
+    void count(MonitorLine line) {
+        commands++;
+        String name = ByteText.lower(line.command().getFirst());
+        Spec spec = specs.get(name);
+        if (spec != null && line.database() == database) {
+            keys(name, spec, line.command()).stream()
+                    .filter(key -> key.startsWith(prefix))
+                    .forEach(key -> uses.merge(key, new Uses(1, spec.writes ? 1 : 0), Uses::plus));
+        }
+    }
+
+    /** Returns whether the sample is large enough to stop MONITOR, which slows the node down. */
+    boolean isFull() {
+        return commands >= 100_000 || uses.size() >= 100_000;
+    }
+
+    JsonObject toJson() {
+        return JsonObject.of(
+                "commands",
+                commands,
+                "keys",
+                uses.entrySet().stream()
+                        .sorted(Comparator.comparingInt(entry -> -entry.getValue().all))
+                        .limit(SHOWN_MAX)
+                        .map(entry -> JsonObject.of(
+                                "key",
+                                Escapes.line(entry.getKey()),
+                                "uses",
+                                entry.getValue().all,
+                                "writes",
+                                entry.getValue().writes))
+                        .toList());
+    }
+
+    private static List<String> keys(String name, Spec spec, List<String> command) {
+        List<String> keys = new ArrayList<>();
+        int last = spec.last < 0 ? command.size() + spec.last : Math.min(spec.last, command.size() - 1);
+        for (int i = spec.first; i > 0 && i <= last; i += Math.max(1, spec.step)) {
+            keys.add(command.get(i));
+        }
+        Integer countAt = KEY_COUNT_AT.get(name);
+        if (countAt != null && countAt < command.size()) {
+            command.stream()
+                    .skip(countAt + 1L)
+                    .limit(Math.max(0, ReplyFields.number(command.get(countAt))))
+                    .forEach(keys::add);
+        } else if (name.startsWith("xread")) {
+            List<String> keysAndIds = command.stream()
+                    .dropWhile(word -> !word.equalsIgnoreCase("STREAMS"))
+                    .skip(1)
+                    .toList();
+            return keysAndIds.subList(0, keysAndIds.size() / 2);
+        }
+        return keys;
+    }
+}
