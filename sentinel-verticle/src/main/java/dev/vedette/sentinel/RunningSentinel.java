@@ -67,7 +67,6 @@ final class RunningSentinel {
                 links,
                 known::state,
                 known::rules,
-                known::nowMs,
                 decider::submit,
                 log));
         links.onInfo(quorum::infoReceived);

@@ -14,11 +14,11 @@ import dev.vedette.topology.MapChange;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -124,7 +124,13 @@ public final class ConsensusMember implements Log {
     @Override
     public Future<Identity> identify(String peerAddress) {
         return peers.send(new Voter("", peerAddress), Kind.IDENTIFY, "", Buffer.buffer(), requestTimeoutMs)
-                .map(reply -> Payloads.identity(reply, peerAddress))
+                .map(reply -> Payloads.read(reply, Payloads.Self.class))
+                .map(it -> new Identity(
+                        new Voter(it.id(), peerAddress),
+                        it.clusterId(),
+                        it.generation(),
+                        it.failed(),
+                        it.featureLevel()))
                 .onSuccess(identity -> peers.learn(identity.voter()));
     }
 
@@ -139,16 +145,15 @@ public final class ConsensusMember implements Log {
 
     @Override
     public Future<Verdict> propose(MapChange change) {
-        return toLeader(Kind.PROPOSE, Payloads.change(change), requestTimeoutMs).map(Payloads::verdict);
+        return toLeader(Kind.PROPOSE, Payloads.write(change), requestTimeoutMs)
+                .map(reply -> Payloads.read(reply, Verdict.class));
     }
 
     @Override
     public Future<Void> changeVoters(@Nullable Voter add, @Nullable String removeId) {
-        JsonObject request = JsonObject.of("remove", removeId);
-        if (add != null) {
-            request.put("add", add.id()).put("address", add.address());
-        }
-        return toLeader(Kind.CHANGE_VOTERS, request.toBuffer(), 5 * requestTimeoutMs)
+        var request =
+                new Payloads.VoterChange(add == null ? null : add.id(), add == null ? null : add.address(), removeId);
+        return toLeader(Kind.CHANGE_VOTERS, Payloads.write(request), 5 * requestTimeoutMs)
                 .mapEmpty();
     }
 
@@ -184,14 +189,17 @@ public final class ConsensusMember implements Log {
             throw new ConsensusException(address + " is waiting for its disk");
         }
         if (request.kind() == Kind.IDENTIFY) {
-            return Future.succeededFuture(Payloads.identity(identity()));
+            Identity me = identity();
+            var reply = new Payloads.Self(state.id(), me.clusterId(), me.generation(), me.failed(), me.featureLevel());
+            return Future.succeededFuture(Payloads.write(reply));
         }
         if (!request.toId().equals(state.id())) {
             throw new ConsensusException("voter " + request.toId() + " no longer exists at " + address);
         }
         if (request.kind() == Kind.JOIN) {
             contacted(request.from());
-            return enter(Payloads.founding(request.payload()), state.id()).map(Buffer.buffer());
+            return enter(Payloads.read(request.payload(), Founding.class), state.id())
+                    .map(Buffer.buffer());
         }
         RaftReplica replica = state.replica();
         if (replica == null || !request.groupId().equals(state.groupId())) {
@@ -201,8 +209,7 @@ public final class ConsensusMember implements Log {
         return switch (request.kind()) {
             case PROPOSE, CHANGE_VOTERS -> lead(request.kind(), request.payload());
             case CHECK_MEMBERSHIP ->
-                Future.succeededFuture(
-                        JsonObject.of("removed", isRemoved(replica, request)).toBuffer());
+                Future.succeededFuture(Payloads.write(new Payloads.Membership(isRemoved(replica, request))));
             default -> {
                 if (request.kind() != Kind.REQUEST_VOTE) {
                     contacted(request.from());
@@ -244,18 +251,17 @@ public final class ConsensusMember implements Log {
         }
         if (kind == Kind.PROPOSE) {
             // An entry that cannot be parsed would stop every voter.
-            var _ = Payloads.change(payload.getBytes());
+            var _ = Payloads.read(payload, MapChange.class);
             return workers.await(() -> replica.propose(payload));
         }
         if (changingVoters) {
             throw new ConsensusException("another change of the voters is in progress");
         }
-        JsonObject request = payload.toJsonObject();
-        Voter add =
-                request.containsKey("add") ? new Voter(request.getString("add"), request.getString("address")) : null;
+        Payloads.VoterChange request = Payloads.read(payload, Payloads.VoterChange.class);
+        Voter add = request.add() == null ? null : new Voter(request.add(), Objects.requireNonNull(request.address()));
         changingVoters = true;
         return (add == null ? Future.succeededFuture() : invite(add, founding))
-                .compose(joined -> workers.await(() -> replica.changeVoters(add, request.getString("remove"))))
+                .compose(joined -> workers.await(() -> replica.changeVoters(add, request.remove())))
                 .andThen(done -> {
                     changingVoters = false;
                     refresh();
@@ -263,18 +269,18 @@ public final class ConsensusMember implements Log {
     }
 
     private Future<?> invite(Voter voter, Founding founding) {
-        return peers.send(voter, Kind.JOIN, "", Payloads.founding(founding), 2 * requestTimeoutMs);
+        return peers.send(voter, Kind.JOIN, "", Payloads.write(founding), 2 * requestTimeoutMs);
     }
 
     /** Only an up-to-date leader can tell that a voter is out of the group for good. */
     private boolean isRemoved(RaftReplica replica, Envelope request) {
         VoterStatus now = replica.status();
-        String id = request.from().id();
+        Payloads.MembershipQuery query = Payloads.read(request.payload(), Payloads.MembershipQuery.class);
         return now.role() == Role.LEADER
-                && now.term() >= request.payload().toJsonObject().getLong("term")
+                && now.term() >= query.term()
                 && !changingVoters
                 && replica.membershipIsStable()
-                && !now.hasVoter(id);
+                && !now.hasVoter(request.from().id());
     }
 
     private CarrierRpc.Sender sender(String groupId) {
@@ -348,7 +354,7 @@ public final class ConsensusMember implements Log {
                 && replica.membershipIsStable()
                 && (evenIfEqual || !current.voters().equals(addresses))) {
             recordingVoters = true;
-            Buffer change = Payloads.change(new MapChange.SetVoters(addresses));
+            Buffer change = Payloads.write(new MapChange.SetVoters(addresses));
             workers.await(() -> replica.propose(change)).onComplete(done -> recordingVoters = false);
         }
     }
@@ -411,11 +417,11 @@ public final class ConsensusMember implements Log {
         if (other.id().equals(state.id())) {
             return;
         }
-        Buffer query = JsonObject.of("term", status.term()).toBuffer();
+        Buffer query = Payloads.write(new Payloads.MembershipQuery(status.term()));
         long askedNs = contactNs;
         peers.send(other, Kind.CHECK_MEMBERSHIP, state.groupId(), query, requestTimeoutMs)
                 .onSuccess(reply -> {
-                    if (reply.toJsonObject().getBoolean("removed")
+                    if (Payloads.read(reply, Payloads.Membership.class).removed()
                             && contactNs == askedNs
                             && self().id().equals(state.id())) {
                         var _ = leave();

@@ -100,7 +100,7 @@ final class Lifecycle {
             throw new ConsensusException("voter " + expectedId + " no longer exists");
         }
         if (current != null && !old.damaged()) {
-            if (Payloads.groupId(current).equals(Payloads.groupId(founding))) {
+            if (current.groupId().equals(founding.groupId())) {
                 return;
             }
             if (!current.clusterId().equals(founding.clusterId())) {
@@ -147,18 +147,12 @@ final class Lifecycle {
     }
 
     private RaftReplica newReplica(String id, Founding founding, boolean fresh) throws IOException {
-        return new RaftReplica(
-                directory.path(),
-                id,
-                founding,
-                fresh,
-                electionTimeoutMs,
-                senders.apply(Payloads.groupId(founding)),
-                changed);
+        CarrierRpc.Sender sender = senders.apply(founding.groupId());
+        return new RaftReplica(directory.path(), id, founding, fresh, electionTimeoutMs, sender, changed);
     }
 
     private void run(String id, Founding founding, RaftReplica replica) {
-        state = new State(id, founding, Payloads.groupId(founding), replica, null, false);
+        state = new State(id, founding, founding.groupId(), replica, null, false);
         replica.connect();
     }
 

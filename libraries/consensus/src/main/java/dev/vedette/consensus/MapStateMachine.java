@@ -2,6 +2,8 @@ package dev.vedette.consensus;
 
 import dev.vedette.controller.Verdict;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.MapChange;
+import dev.vedette.topology.MapJson;
 import dev.vedette.topology.MapRules;
 import dev.vedette.topology.Outcome;
 import java.io.IOException;
@@ -29,26 +31,25 @@ import org.jspecify.annotations.Nullable;
 /** Applies committed changes to the map with {@link MapRules}, and takes and loads snapshots. Runs on Ratis's threads. */
 final class MapStateMachine extends BaseStateMachine {
 
-    /** Receives notifications on Ratis's threads. */
-    interface Observer {
-        /** The entry at this index is about to be applied. It is committed and fsynced. */
+    /** Receives the index of a committed and fsynced entry before that is applied. */
+    interface CommitListener {
         void committed(long index) throws IOException;
-
-        /** The map, the leader or the role may have changed. */
-        void changed();
     }
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final Path groupDirectory;
-    private final Observer observer;
+    private final CommitListener commits;
+    private final Runnable changed;
     private volatile ClusterMap map;
     private volatile boolean paused;
     private volatile @Nullable Throwable failure;
 
-    MapStateMachine(ClusterMap first, Path groupDirectory, Observer observer) {
+    /** @param changed called when the map, the leader or the role may have changed */
+    MapStateMachine(ClusterMap first, Path groupDirectory, CommitListener commits, Runnable changed) {
         this.groupDirectory = groupDirectory;
         this.map = first;
-        this.observer = observer;
+        this.commits = commits;
+        this.changed = changed;
     }
 
     ClusterMap map() {
@@ -64,7 +65,7 @@ final class MapStateMachine extends BaseStateMachine {
     /** Stops this voter, and returns the cause. */
     IOException fail(IOException cause) {
         failure = cause;
-        observer.changed();
+        changed.run();
         return cause;
     }
 
@@ -102,7 +103,7 @@ final class MapStateMachine extends BaseStateMachine {
     public void reinitialize() throws IOException {
         load(storage.loadLatestSnapshot());
         paused = false;
-        observer.changed();
+        changed.run();
     }
 
     private void load(@Nullable SingleFileSnapshotInfo snapshot) throws IOException {
@@ -117,8 +118,8 @@ final class MapStateMachine extends BaseStateMachine {
         LogEntryProto entry = transaction.getLogEntry();
         Verdict verdict;
         try {
-            observer.committed(entry.getIndex());
-            verdict = apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
+            commits.committed(entry.getIndex());
+            verdict = apply(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
         } catch (IOException | RuntimeException cannotApply) {
             // Skipping the entry would make this voter's map differ from the others'. Throwing stops Ratis.
             failure = new IOException(
@@ -126,13 +127,13 @@ final class MapStateMachine extends BaseStateMachine {
             throw new IllegalStateException(cannotApply);
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-        observer.changed();
+        changed.run();
         return CompletableFuture.completedFuture(
-                Message.valueOf(ByteString.copyFrom(Payloads.verdict(verdict).getBytes())));
+                Message.valueOf(ByteString.copyFrom(Payloads.write(verdict).getBytes())));
     }
 
-    private Verdict apply(byte[] change) {
-        Outcome result = MapRules.apply(map, Payloads.change(change));
+    private Verdict apply(String change) {
+        Outcome result = MapRules.apply(map, MapJson.read(change, MapChange.class));
         map = result.map();
         return new Verdict(map.version(), result.refusal());
     }
@@ -160,17 +161,17 @@ final class MapStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-        observer.changed();
+        changed.run();
     }
 
     @Override
     public void notifyLeaderReady() {
-        observer.changed();
+        changed.run();
     }
 
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
         failure = cause;
-        observer.changed();
+        changed.run();
     }
 }

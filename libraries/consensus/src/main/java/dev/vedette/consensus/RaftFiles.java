@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.vedette.file.Fsync;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -164,9 +163,8 @@ final class RaftFiles {
     }
 
     private void read(Path segment) throws IOException {
-        if (!Files.isReadable(segment)) {
-            throw new AccessDeniedException(segment.toString());
-        }
+        // Ratis reports a failed read like a corrupt entry. The log must not be truncated for an I/O error.
+        var _ = Files.readAllBytes(segment);
         validEntries = 0;
         validBytes = HEADER_BYTES;
         try {

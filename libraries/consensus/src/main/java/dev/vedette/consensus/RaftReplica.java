@@ -47,6 +47,7 @@ final class RaftReplica {
     private final long electionTimeoutMs;
     private final Path groupDirectory;
 
+    private final RaftGroupId group;
     private final RaftServer server;
     private final RaftServer.Division division;
     private final CarrierRpc transport;
@@ -72,53 +73,47 @@ final class RaftReplica {
             Runnable changed)
             throws IOException {
         RatisSettings.silenceLogging();
-        String groupId = Payloads.groupId(founding);
+        String groupId = founding.groupId();
         groupDirectory = directory.resolve(groupId);
         if (fresh) {
             AcknowledgedIndex.create(RaftFiles.acknowledgedIndex(Files.createDirectories(groupDirectory)));
         } else {
             RaftFiles.verify(groupDirectory);
         }
-        AcknowledgedIndex bound = AcknowledgedIndex.open(RaftFiles.acknowledgedIndex(groupDirectory));
-        CarrierRpc rpc = new CarrierRpc(sender, electionTimeoutMs);
         this.electionTimeoutMs = electionTimeoutMs;
-        acknowledged = bound;
-        transport = rpc;
-        machine = new MapStateMachine(founding.map(), groupDirectory, new MapStateMachine.Observer() {
-            @Override
-            public void committed(long index) throws IOException {
-                bound.raise(index);
-                rpc.announceCommit();
-            }
-
-            @Override
-            public void changed() {
-                changed.run();
-            }
-        });
+        acknowledged = AcknowledgedIndex.open(RaftFiles.acknowledgedIndex(groupDirectory));
+        transport = new CarrierRpc(sender, electionTimeoutMs);
+        machine = new MapStateMachine(founding.map(), groupDirectory, this::committed, changed);
         // A voter that is added later starts without a membership, so it cannot campaign before the leader sends one.
         boolean founder = founding.voters().containsKey(selfId);
-        RaftGroup group = RaftGroup.valueOf(
-                RaftGroupId.valueOf(UUID.fromString(groupId)), founder ? peers(Voter.of(founding)) : List.of());
+        group = RaftGroupId.valueOf(UUID.fromString(groupId));
+        RaftGroup members = RaftGroup.valueOf(group, founder ? peers(Voter.of(founding)) : List.of());
         server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(selfId))
-                .setGroup(group)
+                .setGroup(members)
                 .setOption(StartupOption.RECOVER)
                 .setStateMachine(machine)
                 .setProperties(RatisSettings.properties(
-                        directory, electionTimeoutMs, fresh && group.getPeers().size() == 1))
-                .setParameters(CarrierRpcType.parameters(rpc))
+                        directory,
+                        electionTimeoutMs,
+                        fresh && members.getPeers().size() == 1))
+                .setParameters(CarrierRpcType.parameters(transport))
                 .build();
         try {
             server.start();
-            division = server.getDivision(group.getGroupId());
+            division = server.getDivision(group);
             Fsync.path(groupDirectory.resolve("current"));
             Fsync.path(groupDirectory);
         } catch (IOException | RuntimeException failure) {
             server.close();
-            bound.close();
+            acknowledged.close();
             throw new IOException(rootMessage(failure), failure);
         }
+    }
+
+    private void committed(long index) throws IOException {
+        acknowledged.raise(index);
+        transport.announceCommit();
     }
 
     void connect() {
@@ -240,7 +235,7 @@ final class RaftReplica {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(clientId)
                 .setServerId(server.getId())
-                .setGroupId(division.getMemberId().getGroupId())
+                .setGroupId(group)
                 .setCallId(callIds.incrementAndGet())
                 .setMessage(Message.valueOf(ByteString.copyFrom(change.getBytes())))
                 .setType(RaftClientRequest.writeRequestType())
@@ -269,16 +264,11 @@ final class RaftReplica {
                 .setServersInCurrentConf(peers(current))
                 .setServersInNewConf(peers(wanted))
                 .build();
-        return server.setConfigurationAsync(new SetConfigurationRequest(
-                        clientId,
-                        server.getId(),
-                        division.getMemberId().getGroupId(),
-                        callIds.incrementAndGet(),
-                        arguments))
-                .thenApply(reply -> {
-                    var _ = succeeded(reply);
-                    return Buffer.buffer();
-                });
+        var request =
+                new SetConfigurationRequest(clientId, server.getId(), group, callIds.incrementAndGet(), arguments);
+        return server.setConfigurationAsync(request)
+                .thenApply(RaftReplica::succeeded)
+                .thenApply(_ -> Buffer.buffer());
     }
 
     /**
@@ -291,14 +281,9 @@ final class RaftReplica {
                 .filter(id -> !id.equals(selfId))
                 .min(Comparator.comparingLong(transport::sinceLastReplyMs))
                 .orElseThrow();
-        RaftGroupId group = division.getMemberId().getGroupId();
-        TransferLeadershipRequest request = new TransferLeadershipRequest(
-                clientId,
-                server.getId(),
-                group,
-                callIds.incrementAndGet(),
-                RaftPeerId.valueOf(successor),
-                2 * electionTimeoutMs);
+        RaftPeerId next = RaftPeerId.valueOf(successor);
+        var request = new TransferLeadershipRequest(
+                clientId, server.getId(), group, callIds.incrementAndGet(), next, 2 * electionTimeoutMs);
         return server.transferLeadershipAsync(request).thenApply(_ -> {
             throw new ConsensusException("it must hand over its leadership first");
         });

@@ -3,6 +3,7 @@ package dev.vedette.consensus;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.file.Fsync;
 import dev.vedette.topology.ClusterMap;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ final class SnapshotFile {
 
     /** Writes and fsyncs both files. */
     static MD5Hash write(Path file, ClusterMap map) throws IOException {
-        new ConfigurationFile(file).write(Payloads.map(map).getBytes());
+        new ConfigurationFile(file).write(Payloads.write(map).getBytes());
         MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
         fsync(file);
         return digest;
@@ -43,7 +44,7 @@ final class SnapshotFile {
         if (!MD5FileUtil.computeMd5ForFile(file.toFile()).equals(expected)) {
             throw new DamagedFileException(file, "checksum mismatch");
         }
-        return Payloads.map(bytes);
+        return Payloads.read(Buffer.buffer(bytes), ClusterMap.class);
     }
 
     private static Path digestFile(Path file) {

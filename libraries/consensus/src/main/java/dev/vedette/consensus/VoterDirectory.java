@@ -3,16 +3,16 @@ package dev.vedette.consensus;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.file.Fsync;
 import dev.vedette.topology.Founding;
+import dev.vedette.topology.MapJson;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +35,8 @@ final class VoterDirectory {
             return new Stored(UUID.randomUUID().toString().replace("-", ""), null);
         }
     }
+
+    private record Contents(int format, String id, String founding, long crc32) {}
 
     private final Path path;
     private final Path file;
@@ -60,13 +62,11 @@ final class VoterDirectory {
         }
         byte[] bytes = new ConfigurationFile(file).read();
         try {
-            JsonObject json = new JsonObject(Buffer.buffer(bytes));
-            String id = json.getString("id");
-            String founding = json.getString("founding");
-            if (json.getLong("crc32") != checksum(id, founding)) {
+            Contents read = Payloads.read(Buffer.buffer(bytes), Contents.class);
+            if (read.crc32 != checksum(read.id, read.founding)) {
                 throw new DamagedFileException(file, "checksum mismatch");
             }
-            return new Stored(id, founding.isEmpty() ? null : Payloads.founding(Buffer.buffer(founding)));
+            return new Stored(read.id, read.founding.isEmpty() ? null : MapJson.read(read.founding, Founding.class));
         } catch (RuntimeException malformed) {
             throw new DamagedFileException(file, "it cannot be parsed");
         }
@@ -76,10 +76,9 @@ final class VoterDirectory {
         Files.createDirectories(path);
         Fsync.parentOf(path);
         Founding group = stored.founding();
-        String founding = group == null ? "" : Payloads.founding(group).toString();
-        JsonObject json = JsonObject.of("format", 1, "id", stored.id(), "founding", founding)
-                .put("crc32", checksum(stored.id(), founding));
-        new ConfigurationFile(file).write(json.toBuffer().getBytes());
+        String founding = group == null ? "" : MapJson.write(group);
+        Contents contents = new Contents(1, stored.id(), founding, checksum(stored.id(), founding));
+        new ConfigurationFile(file).write(Payloads.write(contents).getBytes());
     }
 
     private static long checksum(String id, String founding) {
@@ -91,11 +90,7 @@ final class VoterDirectory {
     /** Deletes all Raft files. {@code voter.json} must already describe a spare. */
     void deleteGroups() throws IOException {
         for (Path group : groupDirectories()) {
-            try (Stream<Path> files = Files.walk(group)) {
-                for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(each);
-                }
-            }
+            FileUtils.deleteFully(group);
         }
     }
 

@@ -76,12 +76,8 @@ public record ClusterMap(
             int expectedNodes,
             long epoch) {
         Shard.Phase phase = serving ? Shard.Phase.ACTIVATING : Shard.Phase.FOUNDING;
-        return first(
-                clusterId,
-                false,
-                quorum,
-                Shard.of(clusterId, 1, Math.max(1, epoch), master, phase, quorum.minInSync(expectedNodes)),
-                endpoint);
+        Shard shard = Shard.of(clusterId, 1, Math.max(1, epoch), master, phase, quorum.minInSync(expectedNodes));
+        return first(clusterId, false, quorum, shard, endpoint);
     }
 
     /** Returns the map of a cluster-mode node that has met no other node. */
@@ -100,19 +96,11 @@ public record ClusterMap(
     private static ClusterMap first(
             String clusterId, boolean sharded, WriteQuorum quorum, Shard shard, Endpoint endpoint) {
         Leader leader = shard.leader();
-        Node node = Node.registered(leader.nodeId(), endpoint, shard.id(), leader.startId(), 1);
+        var nodes =
+                Map.of(leader.nodeId(), Node.registered(leader.nodeId(), endpoint, shard.id(), leader.startId(), 1));
+        var shards = Map.of(shard.id(), shard);
         return new ClusterMap(
-                clusterId,
-                1,
-                shard.epoch(),
-                sharded,
-                quorum,
-                Map.of(node.id(), node),
-                Map.of(shard.id(), shard),
-                List.of(),
-                List.of(),
-                List.of(),
-                0);
+                clusterId, 1, shard.epoch(), sharded, quorum, nodes, shards, List.of(), List.of(), List.of(), 0);
     }
 
     /**
@@ -123,22 +111,12 @@ public record ClusterMap(
         if (generation <= generation()) {
             throw new IllegalArgumentException("Generation " + generation + " is not newer than the map's");
         }
-        long next = generation * VERSIONS_PER_GENERATION;
-        long epoch = currentEpoch + (generation - generation()) * EPOCHS_PER_GENERATION;
-        Map<String, Shard> renewed = new TreeMap<>();
-        shards.forEach((id, shard) -> renewed.put(id, shard.withVersion(next)));
-        return new ClusterMap(
-                clusterId,
-                next,
-                epoch,
-                sharded,
-                writeQuorum,
-                nodes,
-                renewed,
-                marks,
-                List.of(),
-                List.of(),
-                featureLevel);
+        Draft draft = new Draft(this, generation * VERSIONS_PER_GENERATION);
+        draft.currentEpoch += (generation - generation()) * EPOCHS_PER_GENERATION;
+        shards.values().forEach(draft::put);
+        draft.migrations.clear();
+        draft.voters = List.of();
+        return draft.toMap();
     }
 
     /** Returns the map after a change, or this map if the change is refused or has no effect. */

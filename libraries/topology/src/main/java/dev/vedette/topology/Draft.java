@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A mutable copy of a map while one change is applied to it. */
+/** A mutable copy of a map, from which a later version is built. */
 final class Draft {
 
     /** Ends the application of a change. */
@@ -24,11 +24,11 @@ final class Draft {
     WriteQuorum writeQuorum;
     List<String> voters;
     int featureLevel;
-    private long currentEpoch;
+    long currentEpoch;
 
-    Draft(ClusterMap base) {
+    Draft(ClusterMap base, long version) {
         this.base = base;
-        version = base.version() + 1;
+        this.version = version;
         nodes = new TreeMap<>(base.nodes());
         shards = new TreeMap<>(base.shards());
         marks = new ArrayList<>(base.marks());
@@ -110,19 +110,23 @@ final class Draft {
                 && writeQuorum.equals(base.writeQuorum())
                 && voters.equals(base.voters())
                 && featureLevel == base.featureLevel();
-        return same
-                ? base
-                : new ClusterMap(
-                        base.clusterId(),
-                        version,
-                        currentEpoch,
-                        base.sharded(),
-                        writeQuorum,
-                        nodes,
-                        shards,
-                        marks,
-                        migrations,
-                        voters,
-                        featureLevel);
+        return same ? base : toMap();
+    }
+
+    ClusterMap toMap() {
+        String id = base.clusterId();
+        boolean sharded = base.sharded();
+        return new ClusterMap(
+                id,
+                version,
+                currentEpoch,
+                sharded,
+                writeQuorum,
+                nodes,
+                shards,
+                marks,
+                migrations,
+                voters,
+                featureLevel);
     }
 }

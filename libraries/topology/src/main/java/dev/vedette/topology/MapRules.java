@@ -18,7 +18,7 @@ public final class MapRules {
     }
 
     private static Draft draft(ClusterMap map, MapChange change) {
-        Draft draft = new Draft(map);
+        Draft draft = new Draft(map, map.version() + 1);
         switch (change) {
             case MapChange.Submit submit -> {
                 return submit(draft, submit);
@@ -46,7 +46,7 @@ public final class MapRules {
             case MapChange.TransferSlots transfer -> SlotRules.transfer(draft, transfer);
             case MapChange.BeginMigration begin -> SlotRules.begin(draft, begin);
             case MapChange.CommitMigration commit -> SlotRules.commit(draft, commit);
-            case MapChange.AbortMigration abort -> SlotRules.abort(draft, abort.id());
+            case MapChange.AbortMigration abort -> SlotRules.end(draft, abort.id());
         }
         return draft;
     }

@@ -67,14 +67,9 @@ final class NodeRules {
         require(!draft.shards.containsKey(change.shardId()), "The shard id is already in use");
         Phase phase = draft.writeQuorum.enabled() ? Phase.FOUNDING : Phase.OFF;
         SlotSet unowned = change.slots().minus(SlotRules.owned(draft));
-        draft.put(Shard.of(
-                        change.shardId(),
-                        draft.version,
-                        draft.nextEpoch(),
-                        leader,
-                        phase,
-                        draft.writeQuorum.minInSync(1))
-                .withSlots(unowned));
+        int minInSync = draft.writeQuorum.minInSync(1);
+        Shard shard = Shard.of(change.shardId(), draft.version, draft.nextEpoch(), leader, phase, minInSync);
+        draft.put(shard.withSlots(unowned));
         draft.put(
                 Node.registered(leader.nodeId(), change.endpoint(), change.shardId(), leader.startId(), draft.version));
     }

@@ -45,18 +45,8 @@ public record Shard(
 
     /** Returns a shard without a slot, whose only copy is the leader's. */
     static Shard of(String id, long version, long epoch, Leader leader, Phase phase, int minInSync) {
-        return new Shard(
-                id,
-                version,
-                epoch,
-                leader,
-                phase,
-                List.of(leader.copy()),
-                minInSync,
-                SlotSet.EMPTY,
-                0,
-                SlotSet.EMPTY,
-                false);
+        List<Copy> inSync = List.of(leader.copy());
+        return new Shard(id, version, epoch, leader, phase, inSync, minInSync, SlotSet.EMPTY, 0, SlotSet.EMPTY, false);
     }
 
     public boolean ledBy(String nodeId) {
@@ -76,14 +66,23 @@ public record Shard(
         return phase == Phase.ENFORCED ? inSync.contains(copy) : offset >= minOffset || ledBy(copy.nodeId());
     }
 
+    /**
+     * Returns whether a replica's offset can be compared with {@code minOffset}. An offset from a deposed master's replication history can be
+     * higher without containing the import, so the replica must know the current master and must have synchronized with it.
+     */
+    public boolean isOffsetComparable(NodeReport replica) {
+        return minOffset == 0 || phase == Phase.ENFORCED || (!replica.stale() && replica.mapVersion() >= version);
+    }
+
     Shard withVersion(long value) {
         return new Shard(
                 id, value, epoch, leader, phase, inSync, minInSync, slots, minOffset, leftovers, mayHaveLostWrites);
     }
 
-    Shard withLeader(long newEpoch, Leader value) {
-        return new Shard(
-                id, version, newEpoch, value, phase, inSync, minInSync, slots, minOffset, leftovers, mayHaveLostWrites);
+    /** @param lossy true if the new master may lack writes that a former one has acknowledged */
+    Shard withLeader(long newEpoch, Leader value, boolean lossy) {
+        boolean lost = mayHaveLostWrites || lossy;
+        return new Shard(id, version, newEpoch, value, phase, inSync, minInSync, slots, minOffset, leftovers, lost);
     }
 
     Shard withInSync(Phase newPhase, List<Copy> copies, int minimum) {
@@ -91,39 +90,13 @@ public record Shard(
                 id, version, epoch, leader, newPhase, copies, minimum, slots, minOffset, leftovers, mayHaveLostWrites);
     }
 
-    Shard withPossibleLoss(boolean lossy) {
-        return new Shard(
-                id,
-                version,
-                epoch,
-                leader,
-                phase,
-                inSync,
-                minInSync,
-                slots,
-                minOffset,
-                leftovers,
-                mayHaveLostWrites || lossy);
-    }
-
     Shard withSlots(SlotSet value) {
-        return new Shard(
-                id,
-                version,
-                epoch,
-                leader,
-                phase,
-                inSync,
-                minInSync,
-                value,
-                minOffset,
-                leftovers.minus(value),
-                mayHaveLostWrites);
+        return withSlots(value, leftovers.minus(value));
     }
 
-    Shard withLeftovers(SlotSet value) {
+    Shard withSlots(SlotSet owned, SlotSet leftover) {
         return new Shard(
-                id, version, epoch, leader, phase, inSync, minInSync, slots, minOffset, value, mayHaveLostWrites);
+                id, version, epoch, leader, phase, inSync, minInSync, owned, minOffset, leftover, mayHaveLostWrites);
     }
 
     Shard withMinOffset(long value) {

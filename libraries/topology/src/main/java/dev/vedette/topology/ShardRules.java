@@ -47,9 +47,9 @@ final class ShardRules {
                 inSync.remove(copy);
             }
         }
-        draft.put(shard.withLeader(draft.nextEpoch(), leader)
+        boolean lossy = shard.phase() == Phase.ENFORCED ? !complete : shard.phase() != Phase.FOUNDING;
+        draft.put(shard.withLeader(draft.nextEpoch(), leader, lossy)
                 .withInSync(shard.phase(), inSync, shard.minInSync())
-                .withPossibleLoss(shard.phase() == Phase.ENFORCED ? !complete : shard.phase() != Phase.FOUNDING)
                 .withMinOffset(change.offset() >= shard.minOffset() ? shard.minOffset() : 0));
         draft.put(node.withFailed(false));
         draft.abortMigrations(shard.id());
@@ -66,7 +66,7 @@ final class ShardRules {
         Leader leader = shard.ledBy(successor.nodeId())
                 ? new Leader(successor.nodeId(), shard.leader().startId(), successor.copyId())
                 : shard.leader();
-        draft.put(shard.withLeader(shard.epoch(), leader).withInSync(shard.phase(), inSync, shard.minInSync()));
+        draft.put(shard.withLeader(shard.epoch(), leader, false).withInSync(shard.phase(), inSync, shard.minInSync()));
     }
 
     static void setWriteQuorum(Draft draft, WriteQuorum quorum) {

@@ -41,7 +41,7 @@ final class SlotRules {
         draft.marks.add(mark);
         Shard shard = draft.shard(mark.shardId());
         if (shard.leftovers().contains(mark.slot())) {
-            draft.put(shard.withLeftovers(shard.leftovers().minus(SlotSet.of(mark.slot(), mark.slot()))));
+            draft.put(shard.withSlots(shard.slots(), shard.leftovers().minus(SlotSet.of(mark.slot(), mark.slot()))));
         }
     }
 
@@ -86,24 +86,21 @@ final class SlotRules {
         draft.migrations.add(migration);
         // The new versions keep a repeated Begin from reviving the migration after an abort.
         draft.put(source);
-        draft.put(target.withLeftovers(target.leftovers().plus(migration.slots())));
+        draft.put(target.withSlots(target.slots(), target.leftovers().plus(migration.slots())));
     }
 
     static void commit(Draft draft, MapChange.CommitMigration change) {
         Migration migration = end(draft, change.id());
         take(draft, migration.slots());
         Shard source = draft.shard(migration.sourceShardId());
-        draft.put(source.withLeftovers(source.leftovers().plus(migration.slots())));
+        draft.put(source.withSlots(source.slots(), source.leftovers().plus(migration.slots())));
         Shard target = draft.shard(migration.targetShardId());
         draft.put(target.withSlots(target.slots().plus(migration.slots()))
                 .withMinOffset(Math.max(target.minOffset(), change.targetOffset())));
     }
 
-    static void abort(Draft draft, String id) {
-        end(draft, id);
-    }
-
-    private static Migration end(Draft draft, String id) {
+    /** Removes a migration from the map. Unless the caller then moves its slots, that aborts it. */
+    static Migration end(Draft draft, String id) {
         Migration migration = draft.base.migration(id);
         if (migration == null) {
             throw new Draft.Refused("The migration has already been committed or aborted");

@@ -30,7 +30,7 @@ public final class ClusterVoter {
 
     private final ClusterNode node;
     private final EventLoop loop;
-    private final Dialer dialer;
+
     private final PeerChannel channel;
     private final RespTransport transport;
     private final ConsensusMember member;
@@ -50,9 +50,8 @@ public final class ClusterVoter {
         Configured configured = new Configured();
         loop = new EventLoop(context);
         Optional<String> source = Optional.of(node.settings().bindSource()).filter(address -> !address.isEmpty());
-        dialer = new Dialer(context.owner(), source, node::encryption);
-        channel = new PeerChannel(dialer, this::login, loop::nowMs);
-        transport = new RespTransport(dialer, channel, configured);
+        channel = new PeerChannel(new Dialer(context.owner(), source, node::encryption), this::login);
+        transport = new RespTransport(channel, configured);
         // A voter's name on the clustered event bus is its address.
         Carrier carrier = (to, request) -> channel.request(HostPort.parse(to.address()), to.address(), RAFT, request);
         member = new ConsensusMember(
@@ -170,7 +169,7 @@ public final class ClusterVoter {
             loop.stop();
             Future<Void> raft = mode.controller.close();
             channel.close();
-            dialer.close();
+
             return Future.join(raft, port.close(), consumer.unregister()).mapEmpty();
         });
     }

@@ -70,7 +70,7 @@ public final class BusCarrier {
         long id = ++lastId;
         Promise<Buffer> reply = Promise.promise();
         pending.put(id, reply);
-        long timer = context.owner().setTimer(timeoutMs, late -> reply.tryFail("no reply on the event bus"));
+        long timer = context.owner().setTimer(timeoutMs, _ -> reply.tryFail("no reply on the event bus"));
         send(peer, new VoterMessage(self, id, VoterMessage.REQUEST, topic, body));
         return reply.future().andThen(done -> {
             pending.remove(id);

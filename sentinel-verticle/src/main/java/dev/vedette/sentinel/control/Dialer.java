@@ -41,7 +41,7 @@ public final class Dialer {
     }
 
     /** Closes the client and all its connections. */
-    public void close() {
+    void close() {
         client.close();
     }
 }

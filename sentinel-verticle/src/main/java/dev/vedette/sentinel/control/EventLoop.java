@@ -36,6 +36,10 @@ public final class EventLoop implements Clock {
 
     @Override
     public long nowMs() {
+        return monotonicMs();
+    }
+
+    static long monotonicMs() {
         return System.nanoTime() / 1_000_000;
     }
 

@@ -11,7 +11,6 @@ import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +56,10 @@ public final class PeerChannel {
         }
     }
 
-    private final Dialer dialer;
+    final Dialer dialer;
+
     private final Supplier<List<List<String>>> handshake;
-    private final LongSupplier clockMs;
+
     private final Map<HostPort, Route> routes = new HashMap<>();
     private @Nullable BusCarrier bus;
     private boolean closed;
@@ -69,10 +69,9 @@ public final class PeerChannel {
      *
      * @param handshake returns the commands that log in on a direct connection
      */
-    public PeerChannel(Dialer dialer, Supplier<List<List<String>>> handshake, LongSupplier clockMs) {
+    public PeerChannel(Dialer dialer, Supplier<List<List<String>>> handshake) {
         this.dialer = dialer;
         this.handshake = handshake;
-        this.clockMs = clockMs;
     }
 
     /** Adds the event bus as a carrier, and closes the one used so far. */
@@ -97,7 +96,7 @@ public final class PeerChannel {
         if (carrier == null || busName == null || !carrier.isUsable()) {
             return direct(route, topic, body);
         }
-        long nowMs = clockMs.getAsLong();
+        long nowMs = EventLoop.monotonicMs();
         boolean busWorks = nowMs - route.busRepliedMs <= BUS_SILENCE_MS;
         if (!busWorks && nowMs - route.busProbedMs < PROBE_MS) {
             return direct(route, topic, body);
@@ -106,7 +105,7 @@ public final class PeerChannel {
         Promise<Buffer> first = Promise.promise();
         Future<Buffer> onBus = carrier.request(busName, topic, body, TIMEOUT_MS).andThen(result -> {
             if (isReply(result)) {
-                route.busRepliedMs = clockMs.getAsLong();
+                route.busRepliedMs = EventLoop.monotonicMs();
                 route.busIsPrompt = route.busRepliedMs - nowMs <= HEDGE_MS;
                 settle(first, result);
             }
@@ -133,7 +132,7 @@ public final class PeerChannel {
     /** Returns true if the peer has recently replied on the event bus. */
     public boolean isOnBus(HostPort peer) {
         Route route = routes.get(peer);
-        return route != null && clockMs.getAsLong() - route.busRepliedMs <= BUS_SILENCE_MS;
+        return route != null && EventLoop.monotonicMs() - route.busRepliedMs <= BUS_SILENCE_MS;
     }
 
     private static boolean isReply(AsyncResult<Buffer> result) {
@@ -164,7 +163,7 @@ public final class PeerChannel {
     }
 
     private Route routeTo(HostPort peer) {
-        long nowMs = clockMs.getAsLong();
+        long nowMs = EventLoop.monotonicMs();
         Route route = routes.get(peer);
         if (route == null) {
             routes.values().stream()
@@ -178,10 +177,11 @@ public final class PeerChannel {
         return route;
     }
 
-    /** Closes both carriers. */
+    /** Closes both carriers and the dialer. */
     public void close() {
         closed = true;
         List.copyOf(routes.values()).forEach(route -> route.direct.close());
+        dialer.close();
         if (bus != null) {
             bus.close();
         }

@@ -37,7 +37,6 @@ public final class RespTransport implements Transport {
         String busName(String address);
     }
 
-    private final Dialer dialer;
     private final PeerChannel channel;
     private final Routes routes;
     private final Map<String, BiFunction<Buffer, String, Future<Buffer>>> handlers = new HashMap<>();
@@ -47,8 +46,7 @@ public final class RespTransport implements Transport {
 
     private @Nullable ClusterMap encoded;
 
-    public RespTransport(Dialer dialer, PeerChannel channel, Routes routes) {
-        this.dialer = dialer;
+    public RespTransport(PeerChannel channel, Routes routes) {
         this.channel = channel;
         this.routes = routes;
     }
@@ -96,7 +94,7 @@ public final class RespTransport implements Transport {
 
         ControlChannel(HostPort node) {
             this.node = node;
-            pool = new CommandPool(dialer, node, () -> routes.login(node));
+            pool = new CommandPool(channel.dialer, node, () -> routes.login(node));
         }
 
         @Override

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +34,6 @@ public record Environment(
         Links links,
         Supplier<State> state,
         Supplier<Rules> rules,
-        LongSupplier clockMs,
-        Consumer<Function<Moment, Event>> events,
-        System.Logger log) {
 
-    long nowMs() {
-        return clockMs.getAsLong();
-    }
-}
+        Consumer<Function<Moment, Event>> events,
+        System.Logger log) {}

@@ -99,8 +99,8 @@ final class GroupViews {
         if (known != null || HostResolver.isIp(target.host())) {
             return known != null ? known : Address.of(target.host(), target.port());
         }
-        if (environment.nowMs() >= lookupDueMs.getOrDefault(target, 0L)) {
-            lookupDueMs.put(target, environment.nowMs() + LOOKUP_PERIOD_MS);
+        if (controller.platform.nowMs() >= lookupDueMs.getOrDefault(target, 0L)) {
+            lookupDueMs.put(target, controller.platform.nowMs() + LOOKUP_PERIOD_MS);
             environment.hosts().locateOrKeep(target.host(), target.port()).onSuccess(at -> resolved.put(target, at));
         }
         return resolved.get(target);

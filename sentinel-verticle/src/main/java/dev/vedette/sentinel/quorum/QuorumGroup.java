@@ -9,7 +9,6 @@ import dev.vedette.controller.group.GroupStatus;
 import dev.vedette.controller.group.Monitor;
 import dev.vedette.controller.group.PeerStatus;
 import dev.vedette.controller.group.QuorumStatus;
-import dev.vedette.sentinel.control.Dialer;
 import dev.vedette.sentinel.control.EventLoop;
 import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.sentinel.control.RespTransport;
@@ -54,14 +53,14 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     private final EventLoop loop;
     private final RespTransport transport;
     private final ConsensusMember member;
-    private long discoveryDueMs;
+    private long discoveryDueMs = Long.MIN_VALUE;
 
-    QuorumGroup(Environment environment, Master master, Path directory, Dialer dialer, PeerChannel channel) {
+    QuorumGroup(Environment environment, Master master, Path directory, PeerChannel channel) {
         this.environment = environment;
         this.channel = channel;
         String name = master.name();
         loop = new EventLoop(environment.context());
-        transport = new RespTransport(dialer, channel, this);
+        transport = new RespTransport(channel, this);
         member = new ConsensusMember(
                 environment.context(), directory.resolve("raft"), environment.electionTimeoutMs(), this::carry);
         Platform platform =
@@ -184,8 +183,8 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
     @Override
     public void groupChanged() {
         views.publish();
-        if (mode.isActive() && environment.nowMs() >= discoveryDueMs) {
-            discoveryDueMs = environment.nowMs() + DISCOVERY_MS;
+        if (mode.isActive() && loop.nowMs() >= discoveryDueMs) {
+            discoveryDueMs = loop.nowMs() + DISCOVERY_MS;
             LinkId.ToNode link = views.master().linkTo(views.master().node().address());
             if (environment.links().pendingCommands(link) <= 1) {
                 environment.links().info(link, Info.Role.MASTER);

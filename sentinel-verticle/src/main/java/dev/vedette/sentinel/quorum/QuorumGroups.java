@@ -23,8 +23,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +36,6 @@ public final class QuorumGroups {
     private static final LinkId ANY_PEER = new LinkId.ToPeer("");
     private static final int MAX_DIRECTORY_NAME = 200;
 
-    /** The resources that all groups share. */
-    private record Shared(Dialer dialer, PeerChannel channel) {}
-
     private record Bus(ClusterBus bus, Context context) {}
 
     private final Environment environment;
@@ -47,7 +44,7 @@ public final class QuorumGroups {
     /** Completes when the groups of removed masters have released their directories. */
     private Future<?> removals = Future.succeededFuture();
 
-    private @Nullable Shared shared;
+    private @Nullable PeerChannel channel;
     private @Nullable Bus bus;
     private boolean closed;
 
@@ -71,7 +68,7 @@ public final class QuorumGroups {
     }
 
     private void connectBus() {
-        if (shared == null || bus == null || closed) {
+        if (channel == null || bus == null || closed) {
             return;
         }
         BusCarrier carrier = new BusCarrier(
@@ -81,7 +78,7 @@ public final class QuorumGroups {
                 environment.state().get().myId(),
                 () -> environment.credentials().of(ANY_PEER).isPresent() || environment.encryption() != null,
                 this::receive);
-        shared.channel().use(carrier);
+        channel.use(carrier);
         if (!carrier.isUsable()) {
             environment.log().log(
                     Level.WARNING,
@@ -199,17 +196,15 @@ public final class QuorumGroups {
     // ------------------------------------------------------------------ lifecycle
 
     private QuorumGroup groupOf(Master master) {
-        if (shared == null) {
+        if (channel == null) {
             Dialer dialer =
                     new Dialer(environment.context().owner(), environment.bindSourceAddress(), environment::encryption);
-            Supplier<List<List<String>>> login = () -> environment.credentials().handshake(ANY_PEER, "voter");
-            shared = new Shared(dialer, new PeerChannel(dialer, login, environment.clockMs()));
+            channel = new PeerChannel(dialer, () -> environment.credentials().handshake(ANY_PEER, "voter"));
             connectBus();
         }
-        Shared links = Objects.requireNonNull(shared);
+        PeerChannel shared = Objects.requireNonNull(channel);
         return groups.computeIfAbsent(
-                master.name(),
-                name -> new QuorumGroup(environment, master, directoryOf(name), links.dialer, links.channel));
+                master.name(), name -> new QuorumGroup(environment, master, directoryOf(name), shared));
     }
 
     /** Escapes every byte of the master's name that is unsafe in a file name, and shortens a long name. */
@@ -238,13 +233,9 @@ public final class QuorumGroups {
             closing.add(group.close());
         }
         groups.clear();
-        Shared resources = shared;
-        return Future.join(closing).otherwiseEmpty().map(done -> {
-            if (resources != null) {
-                resources.channel().close();
-                resources.dialer().close();
-            }
-            return null;
-        });
+        return Future.join(closing)
+                .otherwiseEmpty()
+                .<Void>mapEmpty()
+                .andThen(_ -> Optional.ofNullable(channel).ifPresent(PeerChannel::close));
     }
 }

@@ -6,7 +6,6 @@ import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
-import dev.vedette.topology.migration.ImportedSlots;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -105,7 +104,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
         if (shard.ledBy(report.nodeId())) {
             return null;
         }
-        if (!masterIsEmpty() && !ImportedSlots.isOffsetComparable(shard, report)) {
+        if (!masterIsEmpty() && !shard.isOffsetComparable(report)) {
             return "may lack the shard's imported slots";
         }
         return report.priority() == 0 ? "has priority 0" : null;

@@ -219,7 +219,7 @@ final class Simulation {
     private void promote(SimulatedNode node) {
         Shard shard = shardOf(node);
         NodeReport report = node.report();
-        boolean allowed = shard.ledBy(node.id()) ? !node.wiped : ImportedSlots.isOffsetComparable(shard, report);
+        boolean allowed = shard.ledBy(node.id()) ? !node.wiped : shard.isOffsetComparable(report);
         if (node.running() && allowed) {
             MapChange change = new MapChange.Promote(
                     shard.id(), shard.version(), node.state.self(), report.offset(), List.of(), false);
