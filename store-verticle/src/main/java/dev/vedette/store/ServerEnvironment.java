@@ -50,7 +50,7 @@ public interface ServerEnvironment extends Timers, ShutdownPort {
 
     /** Returns the pub/sub links to other nodes. Called once, and only in cluster mode. */
     default MessageLinks messageLinks() {
-        return MessageLinks.NONE;
+        throw new UnsupportedOperationException("this server has no network");
     }
 
     /** Returns the source of links for slot migrations. Called once, and only in cluster mode. */

@@ -6,6 +6,7 @@ import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.sharding.MessageLinks;
 import dev.vedette.store.sharding.migration.PeerLink;
 import dev.vedette.testkit.Eventually;
 import java.io.ByteArrayOutputStream;
@@ -148,6 +149,11 @@ public final class MemoryServer {
         @Override
         public PeerLink.Dialer peerLinks() {
             return (node, failed) -> Objects.requireNonNull(dialer).open(node, failed);
+        }
+
+        @Override
+        public MessageLinks messageLinks() {
+            return new NoMessageLinks();
         }
 
         @Override

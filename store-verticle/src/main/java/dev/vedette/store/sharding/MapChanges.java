@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,22 +74,15 @@ public final class MapChanges {
         }
     }
 
-    /** Blocks the client until {@code action} reports a refusal or null, and then replies with that error or OK. */
-    public void await(Call call, Consumer<Consumer<@Nullable String>> action) {
+    /** Blocks the client until the outcome is known, and replies with its error, its text, or OK if it has none. */
+    public void await(Call call, Future<String> outcome) {
         Request request = new Request(call, Math.max(ToVoter.TIMEOUT_MS, timeoutMillis()));
-        action.accept(request::end);
-        request.replyOrBlock(call);
-    }
-
-    /** Blocks the client until the voter has answered, and replies with its text or its error. */
-    public void awaitText(Call call, Future<String> answer) {
-        Request request = new Request(call, ToVoter.TIMEOUT_MS);
-        call.waitFor(request);
-        answer.onComplete(result -> {
+        outcome.onComplete(result -> {
             request.text = result.result();
             request.end(
                     result.succeeded() ? null : String.valueOf(result.cause().getMessage()));
         });
+        request.replyOrBlock(call);
     }
 
     private long timeoutMillis() {
@@ -163,6 +155,8 @@ public final class MapChanges {
         void replyOrBlock(Call call) {
             if (error != null) {
                 call.fail(error);
+            } else if (text != null) {
+                reply();
             } else if (ended || !call.mayBlock()) {
                 call.out().ok();
             } else {

@@ -7,25 +7,6 @@ import java.util.Set;
 /** This node's outgoing connections for pub/sub messages. Delivery is in order and at most once. */
 public interface MessageLinks {
 
-    /** Drops all messages; for servers without a network. */
-    MessageLinks NONE = new MessageLinks() {
-        @Override
-        public void send(Node to, byte[] command) {}
-
-        @Override
-        public void retain(Set<String> nodeIds) {}
-
-        @Override
-        public List<Status> status() {
-            return List.of();
-        }
-
-        @Override
-        public long overflows() {
-            return 0;
-        }
-    };
-
     /** One link, for CLUSTER LINKS. */
     record Status(String nodeId, long createdMillis, long unconfirmedBytes) {}
 

@@ -22,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +35,15 @@ public final class ClusterCommands {
     private static final String DISABLED = "ERR This instance has cluster support disabled";
     private static final String VARIES = "nondeterministic_output";
     private static final String PER_SLOT = "O(N) for N slots.";
+    private static final String PER_NODE = "O(N) for N nodes.";
 
-    private record Handlers(
-            TopologyReplies topology,
-            SlotCommands slots,
-            SlotStats stats,
-            MembershipCommands node,
-            VoterCommands voter) {}
+    private interface Binding {
+        Command.Handler of(Handlers in);
+    }
+
+    private record Handlers(TopologyReplies topology, SlotCommands slots, SlotStats stats, MembershipCommands node) {}
+
+    private final List<Command> subcommands = new ArrayList<>();
 
     private final @Nullable Handlers handlers;
 
@@ -53,16 +55,18 @@ public final class ClusterCommands {
                         new TopologyReplies(cluster.state, dataset),
                         new SlotCommands(cluster.state, cluster.changes, cluster.moves),
                         new SlotStats(cluster.state),
-                        new MembershipCommands(cluster, dataset),
-                        new VoterCommands(cluster));
+                        new MembershipCommands(cluster, dataset));
+        declareSlotCommands();
+        declareMembershipCommands();
+        declareTopologyCommands();
+        declareVoterCommands();
     }
 
     /** Returns the commands. {@code more} are further subcommands of CLUSTER. */
     public List<Command> family(List<Command> more) {
-        List<Command> subcommands = new ArrayList<>(subcommands());
-        subcommands.addAll(voterSubcommands());
         subcommands.addAll(more);
-        subcommands.add(query("help", "5.0.0", 2, "Describes the subcommands.", (in, call) -> help(call), LOADING));
+        query("help", "5.0.0", 2, "Describes the subcommands.", _ -> ClusterCommands::help)
+                .flags(LOADING);
         subcommands.sort(Comparator.comparing(Command::name));
         return List.of(
                 command("cluster", "Inspects and changes the cluster, in cluster mode. See the subcommands.")
@@ -71,235 +75,87 @@ public final class ClusterCommands {
                         .complexity("Depends on the subcommand.")
                         .arity(-2)
                         .sub(subcommands.toArray(Command[]::new)),
-                mode(
-                                "readonly",
-                                "Allows reads from a replica, in cluster mode or after CLIENT CAPA REDIRECT.",
-                                LOADING,
-                                STALE,
-                                FAST)
+                mode("readonly", "Allows reads from a replica, in cluster mode or after CLIENT CAPA REDIRECT.")
+                        .flags(LOADING, STALE)
                         .runs(call -> readFromReplica(call, true)),
-                mode("readwrite", "Reverts READONLY.", LOADING, STALE, FAST).runs(call -> readFromReplica(call, false)),
-                mode("asking", "In cluster mode, lets the next command use a slot that is being imported.", FAST)
-                        .runs(inClusterMode((in, call) -> asking(call))));
+                mode("readwrite", "Reverts READONLY.").flags(LOADING, STALE).runs(call -> readFromReplica(call, false)),
+                mode("asking", "In cluster mode, lets the next command use a slot that is being imported.")
+                        .runs(inClusterMode(_ -> ClusterCommands::asking)));
     }
 
-    private List<Command> subcommands() {
-        return List.of(
-                query(
-                                "slot-stats",
-                                "8.2.0",
-                                -4,
-                                "Counts the keys in each of the shard's slots.",
-                                (in, call) -> in.stats.run(call),
-                                LOADING)
-                        .complexity("O(N*log(N)) for N slots.")
-                        .tips(VARIES, "request_policy:all_shards"),
-                mutation(
-                                "addslots",
-                                "3.0.0",
-                                -3,
-                                "Assigns slots to a node.",
-                                (in, call) -> in.slots.addSlots(call, false))
-                        .complexity(PER_SLOT),
-                mutation(
-                                "addslotsrange",
-                                "7.0.0",
-                                -4,
-                                "Assigns slot ranges to a node.",
-                                (in, call) -> in.slots.addSlots(call, true))
-                        .complexity(PER_SLOT),
-                mutation(
-                                "bumpepoch",
-                                "3.0.0",
-                                2,
-                                "Returns the shard's epoch; only a promotion increments it.",
-                                (in, call) -> in.node.bumpEpoch(call))
-                        .tips(VARIES),
-                query(
-                                "count-failure-reports",
-                                "3.0.0",
-                                3,
-                                "Returns 0, because nodes exchange no failure reports.",
-                                (in, call) -> in.node.countFailureReports(call),
-                                ADMIN,
-                                LOADING)
-                        .complexity("O(N) for N reports.")
-                        .tips(VARIES),
-                query(
-                        "countkeysinslot",
-                        "3.0.0",
-                        3,
-                        "Counts the keys in a slot.",
-                        (in, call) -> in.slots.countKeys(call)),
-                mutation(
-                                "delslots",
-                                "3.0.0",
-                                -3,
-                                "Unassigns slots from a node.",
-                                (in, call) -> in.slots.deleteSlots(call, false))
-                        .complexity(PER_SLOT),
-                mutation(
-                                "delslotsrange",
-                                "7.0.0",
-                                -4,
-                                "Unassigns slot ranges from a node.",
-                                (in, call) -> in.slots.deleteSlots(call, true))
-                        .complexity(PER_SLOT),
-                mutation(
-                        "failover",
-                        "3.0.0",
-                        -2,
-                        "Promotes a replica to replace its master.",
-                        (in, call) -> in.node.failover(call)),
-                mutation(
-                        "flushslots",
-                        "3.0.0",
-                        2,
-                        "Unassigns all slots from a node.",
-                        (in, call) -> in.slots.flushSlots(call)),
-                mutation("forget", "3.0.0", 3, "Removes a node from the cluster.", (in, call) -> in.node.forget(call)),
-                query("getkeysinslot", "3.0.0", 4, "Lists keys in a slot.", (in, call) -> in.slots.getKeys(call))
-                        .complexity("O(N) for N keys requested.")
-                        .tips(VARIES),
-                query("info", "3.0.0", 2, "Reports the cluster's state.", (in, call) -> in.node.info(call), LOADING)
-                        .tips(VARIES),
-                query(
-                                "keyslot",
-                                "3.0.0",
-                                3,
-                                "Returns the hash slot of a key.",
-                                (in, call) -> in.slots.keySlot(call),
-                                LOADING)
-                        .complexity("O(N) for a key of N bytes."),
-                query(
-                                "links",
-                                "7.0.0",
-                                2,
-                                "Lists this node's pub/sub links to other nodes.",
-                                (in, call) -> in.node.links(call),
-                                LOADING)
-                        .complexity("O(N) for N nodes.")
-                        .tips(VARIES),
-                mutation("meet", "3.0.0", -4, "Adds a node to the cluster.", (in, call) -> in.node.meet(call)),
-                query("myid", "3.0.0", 2, "Returns the node's ID.", (in, call) -> in.node.myId(call), LOADING),
-                query("nodes", "3.0.0", 2, "Lists all nodes.", (in, call) -> in.topology.nodes(call), LOADING)
-                        .complexity("O(N) for N nodes.")
-                        .tips(VARIES),
-                query(
-                                "replicas",
-                                "5.0.0",
-                                3,
-                                "Lists the replicas of a master.",
-                                (in, call) -> in.topology.replicas(call),
-                                ADMIN,
-                                LOADING)
-                        .tips(VARIES),
-                mutation(
-                        "replicate",
-                        "3.0.0",
-                        3,
-                        "Makes a node a replica of another.",
-                        (in, call) -> in.node.replicate(call)),
-                query(
-                                "reset",
-                                "3.0.0",
-                                -2,
-                                "Resets a node's cluster state.",
-                                (in, call) -> in.node.reset(call),
-                                ADMIN,
-                                NOSCRIPT)
-                        .complexity("O(N) for N nodes."),
-                mutation(
-                        "saveconfig",
-                        "3.0.0",
-                        2,
-                        "Writes the cluster's state to disk.",
-                        (in, call) -> in.node.saveConfig(call)),
-                mutation(
-                        "set-config-epoch",
-                        "3.0.0",
-                        3,
-                        "Accepted on a new node; has no effect.",
-                        (in, call) -> in.node.setConfigEpoch(call)),
-                mutation("setslot", "3.0.0", -4, "Binds a slot to a node.", (in, call) -> in.slots.setSlot(call)),
-                query(
-                                "shards",
-                                "7.0.0",
-                                2,
-                                "Lists the assignment of slots to nodes.",
-                                (in, call) -> in.topology.shards(call),
-                                LOADING)
-                        .complexity("O(N) for N nodes.")
-                        .tips(VARIES),
-                query(
-                                "slaves",
-                                "3.0.0",
-                                3,
-                                "Lists the replicas of a master.",
-                                (in, call) -> in.topology.replicas(call),
-                                ADMIN,
-                                LOADING)
-                        .tips(VARIES),
-                query(
-                                "slots",
-                                "3.0.0",
-                                2,
-                                "Lists the assignment of slots to nodes.",
-                                (in, call) -> in.topology.slots(call),
-                                LOADING)
-                        .complexity("O(N) for N nodes.")
-                        .tips(VARIES),
-                query(
-                                "myshardid",
-                                "7.2.0",
-                                2,
-                                "Returns the ID of the node's shard.",
-                                (in, call) -> in.node.myShardId(call),
-                                LOADING)
-                        .tips(VARIES),
-                query(
-                        "relay",
-                        "7.0.0",
-                        6,
-                        "Internal: delivers a pub/sub message from another node.",
-                        (in, call) -> in.node.relay(call),
-                        ADMIN,
-                        NOSCRIPT,
-                        LOADING,
-                        ALLOW_BUSY));
+    private void declareSlotCommands() {
+        mutation("addslots", "3.0.0", -3, "Assigns slots to a node.", in -> in.slots::addSlots)
+                .complexity(PER_SLOT);
+        mutation("addslotsrange", "7.0.0", -4, "Assigns slot ranges to a node.", in -> in.slots::addSlots)
+                .complexity(PER_SLOT);
+        mutation("delslots", "3.0.0", -3, "Unassigns slots from a node.", in -> in.slots::deleteSlots)
+                .complexity(PER_SLOT);
+        mutation("delslotsrange", "7.0.0", -4, "Unassigns slot ranges from a node.", in -> in.slots::deleteSlots)
+                .complexity(PER_SLOT);
+        mutation("flushslots", "3.0.0", 2, "Unassigns all slots from a node.", in -> in.slots::flushSlots);
+        mutation("setslot", "3.0.0", -4, "Binds a slot to a node.", in -> in.slots::setSlot);
+        query("countkeysinslot", "3.0.0", 3, "Counts the keys in a slot.", in -> in.slots::countKeys);
+        query("getkeysinslot", "3.0.0", 4, "Lists keys in a slot.", in -> in.slots::getKeys)
+                .complexity("O(N) for N keys requested.")
+                .tips(VARIES);
+        query("keyslot", "3.0.0", 3, "Returns the hash slot of a key.", in -> in.slots::keySlot)
+                .flags(LOADING)
+                .complexity("O(N) for a key of N bytes.");
+        query("slot-stats", "8.2.0", -4, "Counts the keys in each of the shard's slots.", in -> in.stats::run)
+                .flags(LOADING)
+                .complexity("O(N*log(N)) for N slots.")
+                .tips(VARIES, "request_policy:all_shards");
     }
 
-    private List<Command> voterSubcommands() {
-        return List.of(
-                ofVoter(
-                        "discover",
-                        2,
-                        "Lists the servers in this node's Hazelcast cluster.",
-                        (in, call) -> in.voter.ask(call, new ToVoter.Discover())),
-                ofVoter(
-                        "raise-feature-level",
-                        2,
-                        "Finishes an upgrade by enabling the newest rules of the map.",
-                        (in, call) -> in.node.askVoter(call, new ToVoter.RaiseFeatureLevel())),
-                ofVoter(
-                        "recover-shard",
-                        -2,
-                        "Promotes the best remaining copy of a shard that has no in-sync copy.",
-                        (in, call) -> in.voter.recover(call, ToVoter.RecoverShard::new)),
-                ofVoter(
-                        "recover-voters",
-                        -2,
-                        "Founds new voters after their majority is lost.",
-                        (in, call) -> in.voter.recover(call, ToVoter.RecoverVoters::new)),
-                ofVoter(
-                        "voters",
-                        2,
-                        "Reports the voters and their leader.",
-                        (in, call) -> in.voter.ask(call, new ToVoter.Status())));
+    private void declareMembershipCommands() {
+        String bump = "Returns the shard's epoch; only a promotion increments it.";
+        mutation("bumpepoch", "3.0.0", 2, bump, in -> in.node::bumpEpoch).tips(VARIES);
+        mutation("set-config-epoch", "3.0.0", 3, "Accepted on a new node; has no effect.", in -> in.node::setEpoch);
+        mutation("failover", "3.0.0", -2, "Promotes a replica to replace its master.", in -> in.node::failover);
+        mutation("forget", "3.0.0", 3, "Removes a node from the cluster.", in -> in.node::forget);
+        mutation("meet", "3.0.0", -4, "Adds a node to the cluster.", in -> in.node::meet);
+        mutation("replicate", "3.0.0", 3, "Makes a node a replica of another.", in -> in.node::replicate);
+        mutation("saveconfig", "3.0.0", 2, "Writes the cluster's state to disk.", in -> in.node::saveConfig);
+        query("reset", "3.0.0", -2, "Resets a node's cluster state.", in -> in.node::reset)
+                .flags(ADMIN, NOSCRIPT)
+                .complexity(PER_NODE);
+        query("relay", "7.0.0", 6, "Internal: delivers a pub/sub message from another node.", in -> in.node::relay)
+                .flags(ADMIN, NOSCRIPT, LOADING, ALLOW_BUSY);
     }
 
-    private Command ofVoter(String name, int arity, String summary, BiConsumer<Handlers, Call> handler) {
-        return query(name, "7.0.0", arity, summary, handler, ADMIN, NOSCRIPT, CommandFlag.NO_MULTI)
+    private void declareTopologyCommands() {
+        String assignment = "Lists the assignment of slots to nodes.";
+        String replicas = "Lists the replicas of a master.";
+        String reports = "Returns 0, because nodes exchange no failure reports.";
+        query("myid", "3.0.0", 2, "Returns the node's ID.", in -> in.node::myId).flags(LOADING);
+        view("myshardid", "7.2.0", 2, "Returns the ID of the node's shard.", in -> in.node::myShardId);
+        view("info", "3.0.0", 2, "Reports the cluster's state.", in -> in.node::info);
+        view("links", "7.0.0", 2, "Lists this node's pub/sub links to other nodes.", in -> in.node::links)
+                .complexity(PER_NODE);
+        view("nodes", "3.0.0", 2, "Lists all nodes.", in -> in.topology::nodes).complexity(PER_NODE);
+        view("shards", "7.0.0", 2, assignment, in -> in.topology::shards).complexity(PER_NODE);
+        view("slots", "3.0.0", 2, assignment, in -> in.topology::slots).complexity(PER_NODE);
+        view("replicas", "5.0.0", 3, replicas, in -> in.topology::replicas).flags(ADMIN);
+        view("slaves", "3.0.0", 3, replicas, in -> in.topology::replicas).flags(ADMIN);
+        view("count-failure-reports", "3.0.0", 3, reports, in -> in.node::countFailureReports)
+                .flags(ADMIN)
+                .complexity("O(N) for N reports.");
+    }
+
+    private void declareVoterCommands() {
+        String raise = "Finishes an upgrade by enabling the newest rules of the map.";
+        String recover = "Promotes the best remaining copy of a shard that has no in-sync copy.";
+        ofVoter("discover", 2, "Lists the servers in this node's Hazelcast cluster.", _ -> new ToVoter.Discover());
+        ofVoter("raise-feature-level", 2, raise, _ -> new ToVoter.RaiseFeatureLevel());
+        ofVoter("recover-shard", -2, recover, ToVoter.RecoverShard::new);
+        ofVoter("recover-voters", -2, "Founds new voters after their majority is lost.", ToVoter.RecoverVoters::new);
+        ofVoter("voters", 2, "Reports the voters and their leader.", _ -> new ToVoter.Status());
+    }
+
+    /** @param request receives true if the command has the option FORCE */
+    private void ofVoter(String name, int arity, String summary, Function<Boolean, ToVoter> request) {
+        query(name, "7.0.0", arity, summary, in -> call -> in.node.askVoter(call, request))
+                .flags(ADMIN, NOSCRIPT, CommandFlag.NO_MULTI)
                 .tips(VARIES);
     }
 
@@ -315,13 +171,9 @@ public final class ClusterCommands {
                         .toArray(String[]::new));
     }
 
-    private static Command mode(String name, String summary, CommandFlag... flags) {
-        return command(name, summary)
-                .since("3.0.0")
-                .group("cluster")
-                .arity(1)
-                .flags(flags)
-                .acl(AclCategory.CONNECTION);
+    private static Command mode(String name, String summary) {
+        Command mode = command(name, summary).since("3.0.0").group("cluster");
+        return mode.arity(1).flags(FAST).acl(AclCategory.CONNECTION);
     }
 
     private void readFromReplica(Call call, boolean on) {
@@ -338,28 +190,22 @@ public final class ClusterCommands {
         call.out().ok();
     }
 
-    private Command.Handler inClusterMode(BiConsumer<Handlers, Call> handler) {
-        Handlers present = handlers;
-        return present == null ? call -> call.fail(DISABLED) : call -> handler.accept(present, call);
+    private Command.Handler inClusterMode(Binding handler) {
+        return handlers == null ? call -> call.fail(DISABLED) : handler.of(handlers);
     }
 
-    private Command query(
-            String name,
-            String since,
-            int arity,
-            String summary,
-            BiConsumer<Handlers, Call> handler,
-            CommandFlag... more) {
-        return command(name, summary)
-                .since(since)
-                .group("cluster")
-                .arity(arity)
-                .flags(STALE)
-                .flags(more)
-                .runs(inClusterMode(handler));
+    /** Declares a subcommand, and returns it for further settings. */
+    private Command query(String name, String since, int arity, String summary, Binding handler) {
+        subcommands.add(command(name, summary).since(since).group("cluster").arity(arity));
+        return subcommands.getLast().flags(STALE).runs(inClusterMode(handler));
     }
 
-    private Command mutation(String name, String since, int arity, String summary, BiConsumer<Handlers, Call> handler) {
-        return query(name, since, arity, summary, handler, ADMIN, NO_ASYNC_LOADING);
+    /** Declares a query about the map, which is available while the data loads. */
+    private Command view(String name, String since, int arity, String summary, Binding handler) {
+        return query(name, since, arity, summary, handler).flags(LOADING).tips(VARIES);
+    }
+
+    private Command mutation(String name, String since, int arity, String summary, Binding handler) {
+        return query(name, since, arity, summary, handler).flags(ADMIN, NO_ASYNC_LOADING);
     }
 }

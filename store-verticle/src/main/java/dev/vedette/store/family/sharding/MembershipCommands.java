@@ -1,5 +1,7 @@
 package dev.vedette.store.family.sharding;
 
+import static dev.vedette.store.family.sharding.TopologyReplies.field;
+
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
@@ -15,12 +17,14 @@ import dev.vedette.topology.Shard;
 import dev.vedette.topology.local.ToVoter;
 import dev.vedette.topology.local.ToVoter.FailoverMode;
 import io.netty.util.NetUtil;
+import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The CLUSTER subcommands about this node, its links and its membership. */
@@ -75,18 +79,12 @@ final class MembershipCommands {
         out.array(links.size());
         for (MessageLinks.Status link : links) {
             out.map(6);
-            out.bulk("direction");
-            out.bulk("to");
-            out.bulk("node");
-            out.bulk(link.nodeId());
-            out.bulk("create-time");
-            out.integer(link.createdMillis());
-            out.bulk("events");
-            out.bulk(link.unconfirmedBytes() > 0 ? "rw" : "r");
-            out.bulk("send-buffer-allocated");
-            out.integer(link.unconfirmedBytes());
-            out.bulk("send-buffer-used");
-            out.integer(link.unconfirmedBytes());
+            field(out, "direction", "to");
+            field(out, "node", link.nodeId());
+            field(out, "create-time", link.createdMillis());
+            field(out, "events", link.unconfirmedBytes() > 0 ? "rw" : "r");
+            field(out, "send-buffer-allocated", link.unconfirmedBytes());
+            field(out, "send-buffer-used", link.unconfirmedBytes());
         }
     }
 
@@ -106,7 +104,7 @@ final class MembershipCommands {
         }
     }
 
-    void setConfigEpoch(Call call) {
+    void setEpoch(Call call) {
         long epoch = call.integerArg(2);
         if (call.failed()) {
             return;
@@ -121,10 +119,9 @@ final class MembershipCommands {
     }
 
     void saveConfig(Call call) {
-        cluster.changes.await(
-                call,
-                done -> cluster.agent.save(
-                        error -> done.accept(error == null ? null : "error saving the cluster node config: " + error)));
+        Future<?> saved = cluster.agent.outcome(done -> cluster.agent.save(
+                error -> done.accept(error == null ? null : "error saving the cluster node config: " + error)));
+        cluster.changes.await(call, saved.mapEmpty());
     }
 
     // ------------------------------------------------------------------ membership
@@ -145,7 +142,11 @@ final class MembershipCommands {
             if (!numeric || Math.min(port, clusterPort) <= 0 || Math.max(port, clusterPort) > PORT_MAX) {
                 call.fail("ERR Invalid node address specified: " + host + ":" + args.latin(3));
             } else {
-                askVoter(call, new ToVoter.Meet(host, (int) clusterPort));
+                cluster.changes.await(
+                        call,
+                        cluster.controlPlane
+                                .ask(new ToVoter.Meet(host, (int) clusterPort))
+                                .mapEmpty());
             }
         }
     }
@@ -219,7 +220,8 @@ final class MembershipCommands {
         } else if (mode == FailoverMode.DEFAULT && layout().map().masterOf(own).failed()) {
             call.fail("ERR Master is down or failed, please use CLUSTER FAILOVER FORCE");
         } else {
-            askVoter(call, new ToVoter.Failover(mode));
+            cluster.changes.await(
+                    call, cluster.controlPlane.ask(new ToVoter.Failover(mode)).mapEmpty());
         }
     }
 
@@ -262,15 +264,15 @@ final class MembershipCommands {
         call.fail(Errors.SYNTAX);
     }
 
-    void askVoter(Call call, ToVoter request) {
-        cluster.changes.await(
-                call,
-                done -> cluster.controlPlane
-                        .ask(request)
-                        .onComplete(reply -> done.accept(
-                                reply.succeeded()
-                                        ? null
-                                        : String.valueOf(reply.cause().getMessage()))));
+    /** Sends the voter a request whose only option is FORCE, and replies with its text. */
+    void askVoter(Call call, Function<Boolean, ToVoter> option) {
+        if (call.argc() > 3 || (call.argc() == 3 && !call.args().is(2, "force"))) {
+            call.fail(Errors.SYNTAX);
+            return;
+        }
+        ToVoter request = option.apply(call.argc() == 3);
+        Future<String> reply = cluster.controlPlane.ask(request);
+        cluster.changes.await(call, request instanceof ToVoter.RaiseFeatureLevel ? reply.mapEmpty() : reply);
     }
 
     private @Nullable Shard ownShard(Call call) {

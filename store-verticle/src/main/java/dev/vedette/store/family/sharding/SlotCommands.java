@@ -72,8 +72,8 @@ final class SlotCommands {
         keys.stream().limit(wanted).forEach(call.out()::bulk);
     }
 
-    void addSlots(Call call, boolean ranges) {
-        BitSet slots = slotArgs(call, ranges, true);
+    void addSlots(Call call) {
+        BitSet slots = slotArgs(call, true);
         Shard own = slots == null ? null : ownShard(call, "ADDSLOTS");
         if (slots != null && own != null) {
             changes.commit(call, new MapChange.AddSlots(own.id(), SlotSet.of(slots)));
@@ -84,8 +84,8 @@ final class SlotCommands {
      * In Redis, a node that deletes another master's slot soon learns the owner again. Outside a transaction, which may
      * go on to take the slot, such a slot therefore keeps its owner unless that has failed.
      */
-    void deleteSlots(Call call, boolean ranges) {
-        BitSet slots = slotArgs(call, ranges, false);
+    void deleteSlots(Call call) {
+        BitSet slots = slotArgs(call, false);
         if (slots == null) {
             return;
         }
@@ -199,7 +199,8 @@ final class SlotCommands {
     }
 
     /** Parses single slots or pairs of range bounds, or fails the call and returns null. */
-    private @Nullable BitSet slotArgs(Call call, boolean ranges, boolean adding) {
+    private @Nullable BitSet slotArgs(Call call, boolean adding) {
+        boolean ranges = call.command().name().endsWith("range");
         if (ranges && call.argc() % 2 != 0) {
             call.fail(Errors.arity(call.command().fullName()));
         }

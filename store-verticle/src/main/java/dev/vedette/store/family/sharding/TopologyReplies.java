@@ -177,12 +177,12 @@ final class TopologyReplies {
         return loading ? "loading" : "online";
     }
 
-    private static void field(Replies out, String name, String value) {
+    static void field(Replies out, String name, String value) {
         out.bulk(name);
         out.bulk(value);
     }
 
-    private static void field(Replies out, String name, long value) {
+    static void field(Replies out, String name, long value) {
         out.bulk(name);
         out.integer(value);
     }
