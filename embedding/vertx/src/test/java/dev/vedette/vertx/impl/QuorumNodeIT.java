@@ -65,6 +65,13 @@ class QuorumNodeIT {
             a.call("EVAL", "redis.set_repl(redis.REPL_NONE) redis.call('set', 'scripted', 'v')", "0");
             assertEquals("v", group.c.call("GET", "scripted"));
 
+            assertEquals(
+                    "OK",
+                    group.b.call("CONFIG", "SET", "replica-ignore-maxmemory", "no", "maxmemory-policy", "allkeys-lru"));
+            assertEquals("OK", group.b.call("CONFIG", "SET", "maxmemory", "1"));
+            assertEquals("v", group.b.call("GET", "k"));
+            assertEquals("OK", group.b.call("CONFIG", "SET", "maxmemory", "0"));
+
             assertStarts("READONLY", group.b.call("SET", "k", "w"));
             assertStarts("ERR REPLICAOF is not allowed in quorum mode", group.b.call("REPLICAOF", "NO", "ONE"));
             assertStarts("ERR DEBUG RELOAD is not allowed in quorum mode", a.call("DEBUG", "RELOAD"));

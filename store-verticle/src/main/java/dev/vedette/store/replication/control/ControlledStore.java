@@ -114,16 +114,21 @@ public final class ControlledStore implements Store {
         return null;
     }
 
-    /** Closes the round of replies at the end of an event-loop iteration. {@code again} schedules another such end. */
+    /** Requests acknowledgements at the end of an event-loop iteration. {@code again} schedules another such end. */
     public void endIteration(Runnable again) {
-        if (!clients.commits.isCloseDue()) {
+        if (!commits.areHeld()) {
             return;
         }
         if (dispatcher.scripts().mustDefer()) {
-            dispatcher.scripts().afterwards(again); // the script's changes are not in the stream yet
-        } else {
+            if (clients.commits.isCloseDue()) {
+                dispatcher.scripts().afterwards(again); // the script's changes are not in the stream yet
+            }
+        } else if (clients.commits.isCloseDue()) {
             commits.closeRound(agent.nowMs());
             agent.streamAdvanced();
+        } else {
+            // No reply waits for a PING or an expiry, but a replica's periodic ACK would come too late to stay in sync.
+            dataset.ackRequests.ask();
         }
     }
 
@@ -230,7 +235,7 @@ public final class ControlledStore implements Store {
     public void obey(@Nullable ClusterMap map) {
         dataset.control.managed = map != null;
         dataset.control.writeQuorum = map != null && map.writeQuorum().enabled();
-        instance.settings.forceReadOnlyReplica(dataset.control.writeQuorum);
+        instance.settings.requireExactReplica(dataset.control.writeQuorum);
     }
 
     @Override

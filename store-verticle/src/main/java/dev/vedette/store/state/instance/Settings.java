@@ -93,7 +93,7 @@ public final class Settings {
     /** Whether reads in quorum mode skip the round trip to the replicas ({@code write-quorum-reads committed}). */
     public boolean relaxedReads;
 
-    private boolean readOnlyForced;
+    private boolean exactReplica;
 
     Settings(ServerConfig config) {
         this.config = config;
@@ -113,17 +113,18 @@ public final class Settings {
                 followed.toArray(String[]::new));
     }
 
-    /** Overrides {@code replica-read-only no}. In quorum mode, a replica's data must be exactly the master's. */
-    public void forceReadOnlyReplica(boolean forced) {
-        readOnlyForced = forced;
-        replicaReadOnly = config.getBool("replica-read-only") || forced;
+    /** Keeps clients and eviction from changing a replica's data, which in quorum mode must be exactly the master's. */
+    public void requireExactReplica(boolean required) {
+        exactReplica = required;
+        replicaReadOnly = config.getBool("replica-read-only") || required;
+        replicaIgnoreMaxMemory = config.getBool("replica-ignore-maxmemory") || required;
     }
 
     private void read(Keyspace keyspace) {
-        replicaReadOnly = flag("replica-read-only") || readOnlyForced;
+        replicaReadOnly = flag("replica-read-only") || exactReplica;
         relaxedReads = text("write-quorum-reads").equals("committed");
         replicaServeStaleData = flag("replica-serve-stale-data");
-        replicaIgnoreMaxMemory = flag("replica-ignore-maxmemory");
+        replicaIgnoreMaxMemory = flag("replica-ignore-maxmemory") || exactReplica;
         minReplicasToWrite = clamped("min-replicas-to-write");
         minReplicasMaxLagMillis = number("min-replicas-max-lag") * 1000;
         stopWritesOnBgsaveError = flag("stop-writes-on-bgsave-error");
