@@ -2,6 +2,7 @@
 
 Under writes, it upgrades every process, goes back to the old version, upgrades again and raises the feature level.
 """
+import socket
 import subprocess
 import sys
 import threading
@@ -14,6 +15,16 @@ from upgrade_support import NEW, WAIT_SECONDS_MAX, cli, wait_until
 
 def info(port: int) -> dict[str, str]:
     return dict(line.split(":", 1) for line in cli(port, "INFO").splitlines() if ":" in line)
+
+
+def store(port: int, number: int) -> bool:
+    """Returns whether the server acknowledges a write. Starting redis-cli for each would starve a small machine."""
+    try:
+        with socket.create_connection(("127.0.0.1", port), timeout=5) as connection, connection.makefile("rb") as replies:
+            connection.sendall(b"SET key%d %d\r\n" % (number, number))
+            return replies.readline() == b"+OK\r\n"
+    except OSError:
+        return False
 
 
 def require(condition: bool, failure: str) -> None:
@@ -92,7 +103,7 @@ class Deployment(ABC):
         number = 0
         while not self.stopped.wait(0.02):
             number += 1
-            if any(cli(port, "SET", f"key{number}", "x") == "OK" for port in self.servers):
+            if any(store(port, number) for port in self.servers):
                 self.acknowledged.append(number)
 
     def verify(self) -> None:
@@ -100,8 +111,10 @@ class Deployment(ABC):
         self.writer.join()
         wait_until("every replica has its master's digest", lambda: self.is_settled() and all(
             cli(port, "DEBUG", "DIGEST") == cli(int(info(port).get("master_port", port)), "DEBUG", "DIGEST") for port in self.servers))
-        present = {key for port in self.masters() for key in cli(port, "KEYS", "*").split()}
-        lost = {f"key{number}" for number in self.acknowledged} - present
+        # Following redirections, as a client does, also detects a key that is left on the wrong shard.
+        values = subprocess.run(["redis-cli", "-c", "-p", str(self.masters()[0])], capture_output=True, text=True, timeout=WAIT_SECONDS_MAX,
+                                input="".join(f"GET key{number}\n" for number in self.acknowledged)).stdout.splitlines()
+        lost = set(map(str, self.acknowledged)) - set(values)
         print(f"{len(lost)} of {len(self.acknowledged)} acknowledged writes were lost")
         require(not lost, f"lost {sorted(lost)[:10]}")
 
