@@ -14,13 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the uncommitted {@link SlotMove}s across a crash, in a file beside the state file. Each line is {@code open} or
- * {@code finished}, the slot, and the ids of the source and target shards. The file exists only while moves are pending.
+ * {@code finished}, the slot, the ids of the source and target shards, and the source's version. The file exists only while
+ * moves are pending.
  *
  * <p>Writes block the event loop, as the write of {@code nodes.conf} does in Redis. They are fsynced if the keys are.
  */
 final class SlotJournal {
 
-    private static final Pattern LINE = Pattern.compile("(?m)^(open|finished) (\\d{1,5}) (\\S+) (\\S+)\n");
+    record Line(SlotMove move, long sourceVersion) {}
+
+    private static final Pattern LINE = Pattern.compile("(?m)^(open|finished) (\\d{1,5}) (\\S+) (\\S+) (\\d{1,18})\n");
 
     private final Instance instance;
 
@@ -39,7 +42,7 @@ final class SlotJournal {
     }
 
     /** Returns the stored moves, oldest first. */
-    List<SlotMove> read() {
+    List<Line> read() {
         if (!Files.exists(path())) {
             return List.of();
         }
@@ -55,29 +58,27 @@ final class SlotJournal {
     }
 
     /** Skips incomplete lines. Their commands were never acknowledged. */
-    static List<SlotMove> parse(String text) {
+    static List<Line> parse(String text) {
         return LINE.matcher(text)
                 .results()
-                .map(line -> new SlotMove(
-                        Integer.parseInt(line.group(2)),
-                        line.group(3),
-                        line.group(4),
-                        line.group(1).equals("finished")))
+                .map(line -> new Line(
+                        new SlotMove(
+                                Integer.parseInt(line.group(2)),
+                                line.group(3),
+                                line.group(4),
+                                line.group(1).equals("finished")),
+                        Long.parseLong(line.group(5))))
                 .toList();
     }
 
-    static String format(SlotMove move) {
-        return String.join(
-                        " ",
-                        move.finished() ? "finished" : "open",
-                        Integer.toString(move.slot()),
-                        move.sourceShardId(),
-                        move.targetShardId())
-                + "\n";
+    static String format(Line line) {
+        SlotMove move = line.move;
+        return (move.finished() ? "finished " : "open ") + move.slot() + " " + move.sourceShardId() + " "
+                + move.targetShardId() + " " + line.sourceVersion + "\n";
     }
 
     /** Returns false if the move could not be stored. */
-    boolean append(SlotMove move) {
+    boolean append(Line line) {
         if (torn) {
             return false;
         }
@@ -85,7 +86,7 @@ final class SlotJournal {
         Path target = file == null ? path() : file;
         file = target;
         try (FileOutputStream out = new FileOutputStream(target.toFile(), true)) {
-            out.write(format(move).getBytes(StandardCharsets.ISO_8859_1));
+            out.write(format(line).getBytes(StandardCharsets.ISO_8859_1));
             if (instance.config.getBool("appendonly")
                     && instance.config.getString("appendfsync").equals("always")) {
                 out.getFD().sync();

@@ -39,8 +39,6 @@ public final class SlotMoves {
     /** Backpressure: once a move has been pending for this long, commands wait for their commit. */
     private static final long OVERDUE_MILLIS = 3000;
 
-    private static final int UNBATCHED_MOVES_MAX = 8;
-
     /** @param sourceVersion the version of the source shard when the command arrived */
     private record Pending(SlotMove move, long sinceMillis, long sourceVersion) {}
 
@@ -57,6 +55,7 @@ public final class SlotMoves {
     private final List<Runnable> waiters = new ArrayList<>();
     private boolean scheduled;
     private boolean committing;
+    private boolean replaying = true;
 
     SlotMoves(Instance instance, Dataset dataset, ClusterState state, ControlAgent agent, Executor betweenCommands) {
         this.instance = instance;
@@ -65,9 +64,9 @@ public final class SlotMoves {
         this.agent = agent;
         this.betweenCommands = betweenCommands;
         journal = new SlotJournal(instance);
-        for (SlotMove move : journal.read()) {
-            pending.putLast(move.slot(), new Pending(move, 0, -1));
-        }
+        journal.read()
+                .forEach(
+                        line -> pending.putLast(line.move().slot(), new Pending(line.move(), 0, line.sourceVersion())));
     }
 
     /** Applies the move to this master's routing. Returns false if the caller must commit the change instead. */
@@ -77,7 +76,7 @@ public final class SlotMoves {
         if (own == null
                 || !acceptsMoves()
                 || !isRoutine(move, own)
-                || (move.involves(own.id()) && !journal.append(move))) {
+                || (move.involves(own.id()) && !journal.append(new SlotJournal.Line(move, sourceVersion(move))))) {
             return false;
         }
         pending.putLast(move.slot(), new Pending(move, instance.clock.nowMillis(), sourceVersion(move)));
@@ -88,9 +87,9 @@ public final class SlotMoves {
 
     private boolean acceptsMoves() {
         ClusterMap map = state.layout().map();
-        // Without batches, a long backlog would take minutes to commit.
+        // Level 0 has no change that compares and sets the owner, so a delayed commit could undo a later move.
         return state.isUp()
-                && (map.featureLevel() >= FeatureLevel.COPY_SUCCESSION || pending.size() < UNBATCHED_MOVES_MAX)
+                && map.featureLevel() >= FeatureLevel.COPY_SUCCESSION
                 && waiters.isEmpty()
                 && !map.writeQuorum().enabled()
                 && map.migrations().isEmpty()
@@ -132,6 +131,10 @@ public final class SlotMoves {
     SlotLayout layoutOf(ClusterMap map) {
         if (!(agent.state().role() instanceof Role.Waiting)) {
             Shard own = map.shardOf(agent.nodeId());
+            if (replaying && own != null) {
+                List.copyOf(pending.values()).forEach(each -> reopenIfOutdated(each, map, own));
+            }
+            replaying = false;
             pending.values()
                     .removeIf(each -> own == null || !own.ledBy(agent.nodeId()) || isSettled(each.move, map, own));
         }
@@ -150,6 +153,22 @@ public final class SlotMoves {
             betweenCommands.execute(this::commit);
         }
         return layout;
+    }
+
+    /**
+     * The journal may be a restored one, and a source that has changed since may have got the slot back. The target then does not
+     * take the slot. It marks the slot if it has keys of it, so that clients reach the keys of both shards.
+     */
+    private void reopenIfOutdated(Pending each, ClusterMap map, Shard own) {
+        SlotMove move = each.move;
+        Shard source = map.shards().get(move.sourceShardId());
+        if (move.finished()
+                && source != null
+                && !source.id().equals(own.id())
+                && source.version() != each.sourceVersion) {
+            SlotMove open = new SlotMove(move.slot(), source.id(), own.id(), false);
+            pending.compute(move.slot(), (_, _) -> hasKeys(move) ? new Pending(open, 0, source.version()) : null);
+        }
     }
 
     private boolean isSettled(SlotMove move, ClusterMap map, Shard own) {
@@ -263,11 +282,8 @@ public final class SlotMoves {
         state.setLayout(layoutOf(state.layout().map()));
     }
 
-    /** Returns one change for all finished moves between the same two shards, if the voters support that. */
+    /** Returns one change for all finished moves between the same two shards. */
     private MapChange transfer(SlotMove first) {
-        if (state.layout().map().featureLevel() < FeatureLevel.COPY_SUCCESSION) {
-            return new MapChange.AssignSlot(first.slot(), first.targetShardId());
-        }
         BitSet slots = new BitSet();
         pending.forEach((slot, each) -> slots.set(
                 slot, each.move.equals(new SlotMove(slot, first.sourceShardId(), first.targetShardId(), true))));

@@ -39,6 +39,10 @@ class SlotMovesTest {
         node.join("other", 7001, SlotSet.of(8192, 16383));
         node.join("third", 7002, SlotSet.EMPTY);
         assertNull(node.server.store.dispatcher.checks().notReadyReason());
+        // At level 0 a move waits for the voters.
+        assertEquals("(waits)", reply("CLUSTER SETSLOT 16383 NODE third"));
+        node.vote();
+        node.commit(new MapChange.RaiseFeatureLevel(FeatureLevel.COPY_SUCCESSION));
     }
 
     @AfterEach
@@ -67,7 +71,6 @@ class SlotMovesTest {
 
     @Test
     void slotsMoveAtOnceAndAreCommittedWithoutTheirMarks() {
-        node.commit(new MapChange.RaiseFeatureLevel(FeatureLevel.COPY_SUCCESSION));
         long version = node.map().version();
         IntStream.range(15400, 15500).forEach(this::take);
         assertEquals("OK", reply("SET a 1"));
@@ -78,18 +81,49 @@ class SlotMovesTest {
         assertFalse(Files.exists(directory.resolve("nodes.conf.slots")));
     }
 
-    @Test
-    void anAcknowledgedMoveSurvivesACrash() {
-        take(15495);
+    /** Starts the node again from its files. It does not lead yet. */
+    private void crash() {
         node.awaitSaved();
         node = new ClusterNode(directory);
         node.vote();
+    }
+
+    private void promote() {
         Shard own = Objects.requireNonNull(node.map().shardOf(node.id()));
         node.commit(new MapChange.Promote(
                 own.id(), own.version(), node.server.store.control.state().self(), 0, List.of(), true));
+    }
+
+    @Test
+    void anAcknowledgedMoveSurvivesACrash() {
+        take(15495);
+        crash();
+        promote();
         assertEquals("nil", reply("GET a"));
         voteAfter(200);
         assertEquals(node.shardId(), committedOwner(15495));
+    }
+
+    @Test
+    void anOldJournalDoesNotTakeASlotThatHasReturnedToTheSource() {
+        take(15495);
+        take(9000);
+        crash();
+        byte[] key = {'a'};
+        node.server.store.dataset.keyspace.database(0).setRawString(key, 0, 1, key, -1);
+        for (String owner : List.of(node.shardId(), "other")) {
+            node.commit(new MapChange.AssignSlot(15495, owner));
+            node.commit(new MapChange.AssignSlot(9000, owner));
+        }
+        promote();
+        voteAfter(5000);
+        assertEquals("other other", committedOwner(15495) + " " + committedOwner(9000));
+        assertEquals(
+                List.of(
+                        new SlotMark(15495, node.shardId(), true, "other"),
+                        new SlotMark(15495, "other", false, node.shardId())),
+                node.map().marks(),
+                "only the slot with keys is marked");
     }
 
     @Test
@@ -157,12 +191,14 @@ class SlotMovesTest {
     @Test
     void aTruncatedJournalYieldsExactlyItsCompleteLines() {
         Random random = new Random(1);
-        List<SlotMove> moves = IntStream.range(0, 30)
-                .mapToObj(i -> new SlotMove(
-                        random.nextInt(SlotSet.SLOTS),
-                        Long.toHexString(random.nextLong()),
-                        Long.toHexString(random.nextLong()),
-                        random.nextBoolean()))
+        List<SlotJournal.Line> moves = IntStream.range(0, 30)
+                .mapToObj(i -> new SlotJournal.Line(
+                        new SlotMove(
+                                random.nextInt(SlotSet.SLOTS),
+                                Long.toHexString(random.nextLong()),
+                                Long.toHexString(random.nextLong()),
+                                random.nextBoolean()),
+                        random.nextLong(1L << 50)))
                 .toList();
         String text = moves.stream().map(SlotJournal::format).collect(Collectors.joining());
         for (int length = 0; length <= text.length(); length++) {
