@@ -394,7 +394,7 @@ public final class StoreServer {
         return List.of(
                 new ReplicationCommands(instance, dataset, roles, failover, outbox, users, control).family(),
                 new ControlCommands(control).family(),
-                new ClusterCommands(cluster, dataset).family(MigrationCommands.subcommands(migrations)));
+                new ClusterCommands(cluster, dataset, roles).family(MigrationCommands.subcommands(migrations)));
     }
 
     /** Called after FLUSHALL. If save points are set, the RDB file is emptied too. */

@@ -14,6 +14,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.sharding.ClusterMode;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.topology.local.ToVoter;
@@ -48,14 +49,14 @@ public final class ClusterCommands {
     private final @Nullable Handlers handlers;
 
     /** @param cluster null outside cluster mode */
-    public ClusterCommands(@Nullable ClusterMode cluster, Dataset dataset) {
+    public ClusterCommands(@Nullable ClusterMode cluster, Dataset dataset, Roles roles) {
         handlers = cluster == null
                 ? null
                 : new Handlers(
                         new TopologyReplies(cluster.state, dataset),
                         new SlotCommands(cluster.state, cluster.changes, cluster.moves),
                         new SlotStats(cluster.state),
-                        new MembershipCommands(cluster, dataset));
+                        new MembershipCommands(cluster, dataset, roles));
         declareSlotCommands();
         declareMembershipCommands();
         declareTopologyCommands();

@@ -5,6 +5,7 @@ import static dev.vedette.store.family.sharding.TopologyReplies.field;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.sharding.ClusterMode;
 import dev.vedette.store.sharding.MessageLinks;
 import dev.vedette.store.sharding.MessageRelay;
@@ -36,10 +37,12 @@ final class MembershipCommands {
 
     private final ClusterMode cluster;
     private final Dataset dataset;
+    private final Roles roles;
 
-    MembershipCommands(ClusterMode cluster, Dataset dataset) {
+    MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
         this.cluster = cluster;
         this.dataset = dataset;
+        this.roles = roles;
     }
 
     private SlotLayout layout() {
@@ -242,6 +245,7 @@ final class MembershipCommands {
                 call.db().clear();
                 call.propagation().begin(1);
                 call.propagation().arg(FLUSHALL);
+                roles.abandonHistory(); // or the next sync would save this FLUSHALL as a lost write
             }
             saveConfig(call);
         }

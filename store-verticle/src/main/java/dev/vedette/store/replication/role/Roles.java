@@ -144,8 +144,7 @@ public final class Roles {
     public void followFenced(String host, int port, boolean mayLoseWrites) {
         becomeReplica(host, port);
         if (dataset.changes.hasLocalWrites()) {
-            replication().renew(); // forces a full sync, because this data is not a copy of the master's
-            outbox.sendIdentity(false, true);
+            abandonHistory(); // this data is not a copy of the master's
         }
         outbox.tell(new ToReplication.SavedUpTo(dataset.appendOnly.progress.syncedOffset()));
         outbox.tell(new ToReplication.Follow(replication().term(), host, port, false, true, mayLoseWrites));
@@ -331,6 +330,12 @@ public final class Roles {
             outbox.sendIdentity(true, false);
         }
         dataset.ackRequests.askAgain();
+    }
+
+    /** Takes an unrelated replication ID and discards the backlog. The next sync is a full one, and reports no lost writes. */
+    public void abandonHistory() {
+        replication().renew();
+        outbox.sendIdentity(false, true);
     }
 
     /** Gives up the replication history, because the dataset was dropped to make room for a full sync. */
