@@ -4,6 +4,7 @@ import static dev.vedette.system.resharding.ManagedCluster.address;
 import static dev.vedette.system.resharding.ManagedCluster.assertFilled;
 import static dev.vedette.system.resharding.ManagedCluster.fill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
@@ -149,13 +150,19 @@ class ClusterToolIT {
             cluster.call(seed, "FUNCTION", "LOAD", LIBRARY);
             cluster.call(seed, "SET", "a", "kept");
             cluster.expect(0, "2 shards on 2", "reconcile", "--replicas", 0, "--no-rebalance", nodes.subList(0, 2));
+            assertEquals("OK", cluster.text(nodes.get(1), "FUNCTION", "DELETE", "lib"));
             cluster.expect(0, "Moved 8192", "rebalance", seed);
             assertEquals("1", cluster.text(nodes.get(1), "FCALL", "one", "1", "a"));
 
             cluster.expect(4, "cannot form 1 shard", "reconcile", nodes.subList(0, 3));
             cluster.expect(0, "2 shards on 4", "reconcile", nodes);
             assertEquals(1, cluster.keys(nodes.subList(2, 4)));
+
+            Node reset = nodes.getLast();
+            assertEquals("OK", cluster.text(seed, "CLUSTER", "FORGET", cluster.text(reset, "CLUSTER", "MYID")));
+            assertEquals("OK", cluster.text(reset, "CLUSTER", "RESET", "HARD"));
             cluster.expect(0, "No slots need to move", "reconcile", nodes);
+            assertNull(TestClient.info(reset.port(), "replication").get("lost_writes"));
         }
     }
 

@@ -117,12 +117,14 @@ final class ReconcileCommand extends ClusterTool {
     private static void form(
             NodeConnections nodes, NodeAddress seed, Layout servers, List<Placement.Group> shards, PrintWriter out)
             throws ToolException {
-        FunctionLibraries libraries = FunctionLibraries.ofNewcomers(nodes, List.of(seed));
+        List<NodeAddress> masters =
+                servers.masters().stream().map(Member::address).toList();
+        List<NodeAddress> owners =
+                servers.owners().stream().map(Member::address).toList();
+        FunctionLibraries libraries = FunctionLibraries.ofNewcomers(nodes, owners.isEmpty() ? masters : owners);
         Formation formation = new Formation(nodes);
         servers.members().forEach(formation::add);
         formation.join(seed);
-        List<NodeAddress> masters =
-                servers.masters().stream().map(Member::address).toList();
         for (Placement.Group shard : shards) {
             if (!shard.slots().isEmpty()) {
                 nodes.call(shard.master(), NodeConnections.withRanges(shard.slots(), "CLUSTER", "ADDSLOTSRANGE"));
@@ -133,9 +135,8 @@ final class ReconcileCommand extends ClusterTool {
         }
         for (Placement.Group shard : shards) {
             formation.awaitReady(shard.master(), shard.replicas());
-            if (!shard.slots().isEmpty()) {
-                libraries.copyTo(nodes, shard.master(), false, out);
-            }
+            // An interrupted run may have assigned the slots already.
+            libraries.copyTo(nodes, shard.master(), false, out);
         }
         formation.awaitVoters(seed);
     }

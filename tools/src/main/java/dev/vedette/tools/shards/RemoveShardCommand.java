@@ -52,9 +52,10 @@ final class RemoveShardCommand extends ClusterTool {
         Member emptied = after.masterOf(master.id());
         if (!emptied.isFailed()) {
             // A node stops deleting the moved keys when it is forgotten, and cannot be reset while it has any.
-            nodes.await(() -> nodes.keysIn(emptied.address(), SlotSet.of(0, SlotSet.SLOTS - 1)) == 0
-                    ? null
-                    : emptied + " still has keys");
+            nodes.await(() -> {
+                long keys = nodes.keysIn(emptied.address(), SlotSet.of(0, SlotSet.SLOTS - 1));
+                return keys == 0 ? null : emptied + " still has " + Table.count(keys, "key");
+            });
         }
         for (Member leaving : nodesOf(after, emptied)) {
             remove(nodes, staying.address(), leaving, out);
@@ -72,7 +73,7 @@ final class RemoveShardCommand extends ClusterTool {
     /** Resets a node only after it has ceased to be a voter, so that the voters never lose their majority. */
     private static void remove(NodeConnections nodes, NodeAddress staying, Member leaving, PrintWriter out)
             throws ToolException {
-        nodes.call(staying, "CLUSTER", "FORGET", leaving.id());
+        nodes.commit(staying, "CLUSTER", "FORGET", leaving.id());
         nodes.await(() -> isVoter(nodes, staying, leaving) ? leaving + " is still a voter" : null);
         try {
             if (nodes.layout(leaving.address()).self().id().equals(leaving.id())) {
