@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One command of the store: its declaration, its handler and its statistics.
  *
- * <p>Each command family builds its declarations with {@link #command} when its class is loaded. A {@link CommandTable}
+ * <p>Each command family builds its declarations with {@link #command} when its class is loaded. A {@code CommandTable}
  * copies them so that each node has its own statistics.
  */
 @ApiStatus.Internal

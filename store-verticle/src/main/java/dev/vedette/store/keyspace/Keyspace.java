@@ -79,7 +79,7 @@ public final class Keyspace {
         return withDatabases(new Keyspace(databaseCount, false, collections));
     }
 
-    /** Like {@link #of(int, PackableValue.Factory)}, for cluster mode: one database, indexed by {@link HashSlot}. */
+    /** Like {@link #of(int, PackableValue.Factory)}, for cluster mode: one database, indexed by {@code HashSlot}. */
     public static Keyspace bySlot(PackableValue.@Nullable Factory collections) {
         return withDatabases(new Keyspace(1, true, collections));
     }

@@ -42,7 +42,7 @@ final class Segment {
     int used;
     final int depth;
 
-    /** The {@link HashSlot} of all keys in a segment of a {@link SlotTable}; otherwise 0. */
+    /** The {@code HashSlot} of all keys in a segment of a {@link SlotTable}; otherwise 0. */
     final short hashSlot;
     /** Lower bound on the expiry times in this segment, in Unix milliseconds. */
     long expiryLowerBound = Long.MAX_VALUE;

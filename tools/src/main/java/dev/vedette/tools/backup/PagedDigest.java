@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * Hashes one large value with many small commands, because DUMP would block its server. It covers the same content as {@link
+ * Hashes one large value with many small commands, because DUMP would block its server. It covers the same content as {@code
  * PayloadDigest}, but the two results are not comparable. A set or hash needs 8 bytes of memory per element.
  */
 final class PagedDigest {

@@ -83,7 +83,7 @@ public final class Recorder {
     }
 
     /**
-     * Loads the history of earlier runs, and returns their latest events for {@link ClusterState#restoreEvents}. Must complete before any other call. Fails if a configured CA file for
+     * Loads the history of earlier runs, and returns their latest events for {@code DeploymentState.restoreEvents}. Must complete before any other call. Fails if a configured CA file for
      * webhooks is unusable.
      */
     public Future<List<SeenEvent>> restore() {

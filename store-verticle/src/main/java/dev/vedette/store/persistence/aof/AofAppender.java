@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the change stream to the {@link AofWriter}, whose thread it starts and stops, and turns the writer's reports into
- * {@link DiskProgress}. Runs on the event loop.
+ * {@code DiskProgress}. Runs on the event loop.
  */
 final class AofAppender implements ChangeStream.Recorder {
 

@@ -4,10 +4,10 @@ import dev.vedette.store.state.gate.ReplyGate;
 import dev.vedette.store.state.gate.ReplyGate.Verdict;
 import org.jspecify.annotations.Nullable;
 
-/** The AOF's status, for INFO, the write checks and the reply gate. Written by {@link AppendOnlyFile}; owned by the event loop. */
+/** The AOF's status, for INFO, the write checks and the reply gate. Written by {@code AppendOnlyFile}; owned by the event loop. */
 public final class AppendOnlyState implements ReplyGate.Reader {
 
-    /** The states of {@link AppendOnlyFile}. */
+    /** The states of {@code AppendOnlyFile}. */
     public enum Phase {
         OFF,
         SUSPENDED,

@@ -11,7 +11,7 @@ public final class PersistenceState {
 
     /** Changes since the last successful save (INFO rdb_changes_since_last_save). */
     public long dirty;
-    /** Whether the configuration has save points. Maintained by {@link Saving}. */
+    /** Whether the configuration has save points. Maintained by {@code Saving}. */
     public boolean hasSavePoints;
     /** Wall-clock time of the last successful save, or of start-up. */
     public long lastSaveMillis;

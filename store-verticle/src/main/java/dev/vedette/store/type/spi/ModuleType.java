@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A data type that Redis provides through a module, and stores as a list of fields under a type name and an encoding
- * version. Its {@link #name} has nine characters, and its values are of the kind {@link ValueType#MODULE}.
+ * version. Its {@link #name} has nine characters, and its values are of the kind {@code ValueType.MODULE}.
  *
  * @param <V> the class of the type's values
  */

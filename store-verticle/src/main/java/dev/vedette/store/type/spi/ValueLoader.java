@@ -4,8 +4,8 @@ import dev.vedette.store.keyspace.Value;
 import java.io.IOException;
 
 /**
- * Builds values of one built-in type, one after another, from the callbacks that {@link RdbVisitor} has for that type. A
- * duplicate element causes an {@link RdbFormatException}. Owned by the reading thread.
+ * Builds values of one built-in type, one after another, from the callbacks that {@code RdbVisitor} has for that type. A
+ * duplicate element causes an {@code RdbFormatException}. Owned by the reading thread.
  */
 public interface ValueLoader {
 

@@ -9,7 +9,7 @@ import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
 import java.util.List;
 
-/** Strings, bitmaps and HyperLogLogs. Only a string too large for a cell is a value object; see {@link Entries}. */
+/** Strings, bitmaps and HyperLogLogs. Only a string too large for a cell is a value object; see {@code Entries}. */
 public final class StringType implements DataType<StringValue> {
 
     @Override

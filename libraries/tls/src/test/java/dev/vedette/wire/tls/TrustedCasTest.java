@@ -1,4 +1,4 @@
-package dev.vedette.console.outbound;
+package dev.vedette.wire.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Certificates;
-import dev.vedette.wire.tls.TrustedCas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
