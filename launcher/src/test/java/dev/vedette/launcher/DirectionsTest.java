@@ -24,7 +24,7 @@ import dev.vedette.wire.resp.HashSlot;
 import io.vertx.core.Deployable;
 import java.util.List;
 
-/** Who may know whom: between modules, and inside each. */
+/** Enforces the direction of dependencies between modules, and inside each. */
 @AnalyzeClasses(packages = "dev.vedette", importOptions = ImportOption.DoNotIncludeTests.class)
 class DirectionsTest {
 
@@ -37,7 +37,7 @@ class DirectionsTest {
     private static final String TOOLS = "dev.vedette.tools..";
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
 
-    /** Without classes every rule holds. */
+    /** The rules would pass vacuously for a module whose classes were not imported. */
     @ArchTest
     static void allModulesAreLookedAt(JavaClasses classes) {
         for (String part : List.of(STORE, REPLICATION, SENTINEL, CONSOLE, LIBRARIES, TOOLS, LAUNCHER, DECIDE)) {

@@ -1,4 +1,4 @@
-/** Tests of the programs as an operator meets them: command lines, files, signals, exit codes. */
+/** Tests of the programs' operator interface: command lines, files, signals and exit statuses. */
 @NullMarked
 package dev.vedette.launcher;
 

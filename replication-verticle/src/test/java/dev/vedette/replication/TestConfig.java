@@ -3,7 +3,7 @@ package dev.vedette.replication;
 import dev.vedette.wire.bus.ReplicationConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Settings for tests: Redis's defaults, to be varied. */
+/** Replication settings for tests, starting from Redis's defaults. */
 public final class TestConfig {
 
     public int listeningPort = 6380;

@@ -48,7 +48,7 @@ class ConfigStateFileTest {
 
     @Test
     void goesOnByItselfWhenTheFileCanBeWrittenAgain() throws Exception {
-        // A directory in the file's place refuses every write, whoever runs the test.
+        // A directory at the file's path makes every write fail, even for root.
         Path path = Files.createDirectory(directory.resolve("sentinel.conf"));
         SentinelConfigReader.Outcome.Read read = assertInstanceOf(
                 SentinelConfigReader.Outcome.Read.class,

@@ -77,6 +77,6 @@ class SentinelVerticleTest {
         }
         get(deployed);
         assertTrue(get(held), "the disk was held for as long as the test needed that");
-        get(disk.close()); // Vert.x closes it by itself, and lets go of its thread, once nobody refers to it
+        get(disk.close()); // Otherwise Vert.x closes the executor at any time once it is unreferenced.
     }
 }

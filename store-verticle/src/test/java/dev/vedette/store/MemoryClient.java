@@ -33,12 +33,11 @@ public final class MemoryClient implements SessionTransport {
         server.store.clients.registry.add(session);
     }
 
-    /** Its session. */
     public Session session() {
         return session;
     }
 
-    /** Sends a command; answers its reply, or null when it waits. */
+    /** Sends a command and returns its reply, or null if the client blocks. */
     public @Nullable Reply command(String... words) {
         byte[][] bytes = new byte[words.length][];
         for (int i = 0; i < words.length; i++) {
@@ -47,7 +46,7 @@ public final class MemoryClient implements SessionTransport {
         return command(bytes);
     }
 
-    /** Sends a command; answers its reply, or null when it waits. */
+    /** Sends a command and returns its reply, or null if the client blocks. */
     public @Nullable Reply command(byte[]... words) {
         unread.add(words);
         run();
@@ -81,7 +80,7 @@ public final class MemoryClient implements SessionTransport {
         }
     }
 
-    /** The next reply or message that came and was not asked for yet, or null. */
+    /** Returns the next unread reply or message, or null. */
     public @Nullable Reply next() {
         decoder.feed(Buffer.buffer(session.replies().toBytes()));
         session.replies().clear();
@@ -92,7 +91,7 @@ public final class MemoryClient implements SessionTransport {
         }
     }
 
-    /** All replies and messages that came and were not asked for yet. */
+    /** Returns all unread replies and messages. */
     public List<Reply> all() {
         List<Reply> all = new ArrayList<>();
         for (Reply reply = next(); reply != null; reply = next()) {
@@ -106,7 +105,7 @@ public final class MemoryClient implements SessionTransport {
         return closed;
     }
 
-    /** Goes away. */
+    /** Disconnects. */
     public void close() {
         if (!closed) {
             closed = true;

@@ -21,10 +21,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A store without sockets, on a virtual clock that begins at a fixed instant: what tests of commands run on. */
+/** The fixture for command tests: a store without sockets, on a virtual clock that starts at a fixed instant. */
 public final class MemoryServer {
 
-    /** Where servers in memory have their files; nobody reads them again. */
+    /** The data directory of in-memory servers. Its files are never read again. */
     private static final Path FOLDER = Path.of("target", "memory-servers").toAbsolutePath();
 
     private final Environment environment = new Environment();
@@ -39,7 +39,7 @@ public final class MemoryServer {
     /** Receives the requests of MIGRATE. */
     public OtherServers otherServers = OtherServers.NONE;
 
-    /** A server with those lines of configuration; its change stream is open. */
+    /** Creates a server with these configuration lines and an open change stream. */
     public MemoryServer(String... configuration) {
         try {
             ServerConfig config = ServerConfig.of(Files.createDirectories(FOLDER), configuration);
@@ -64,14 +64,14 @@ public final class MemoryServer {
         return environment.ended;
     }
 
-    /** Does what other threads have left for the event loop. */
+    /** Runs the tasks that other threads have posted to the event loop. */
     void runPosted() {
         for (Runnable task = environment.posted.poll(); task != null; task = environment.posted.poll()) {
             task.run();
         }
     }
 
-    /** Lets the event loop turn until that holds. */
+    /** Runs the event loop until the condition holds. */
     public void await(BooleanSupplier done) {
         Eventually.equal("what the event loop does is done", true, () -> {
             advance(1);
@@ -79,12 +79,11 @@ public final class MemoryServer {
         });
     }
 
-    /** A new client. */
     public MemoryClient client() {
         return new MemoryClient(this);
     }
 
-    /** Lets time pass: what becomes due happens, in order, each at its instant. */
+    /** Advances the virtual clock, and runs each timer in order at its due time. */
     public void advance(long millis) {
         long end = environment.nowMillis + millis;
         runPosted();
@@ -103,7 +102,7 @@ public final class MemoryServer {
         store.instance.clock.tick();
     }
 
-    /** What the commands since the last call left in the change stream. */
+    /** Returns the bytes that commands have added to the change stream since the last call. */
     public byte[] takeChanges() {
         stream.reset();
         store.dataset.changes.take((offset, bytes, length) -> stream.write(bytes, 0, length));
@@ -112,12 +111,12 @@ public final class MemoryServer {
 
     private record Due(long atMillis, long order, Runnable task) {}
 
-    /** Virtual time; records for the replication verticle go nowhere. */
+    /** Virtual time. Messages for the replication verticle are discarded. */
     private final class Environment implements ServerEnvironment {
 
         private final PriorityQueue<Due> timers =
                 new PriorityQueue<>(Comparator.comparingLong(Due::atMillis).thenComparingLong(Due::order));
-        /** What other threads leave for the event loop. */
+        /** Tasks that other threads have posted to the event loop. */
         private final Queue<Runnable> posted = new ConcurrentLinkedQueue<>();
 
         private long nowMillis = 1_700_000_000_000L;

@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Random commands, sent to a real redis-server and to a store in memory: each reply must be the same, and so must all
- * data in the end.
+ * Differential test: sends random commands to a real redis-server and to an in-memory store. Every reply and the final
+ * data must be equal.
  */
 public final class RandomCommands {
 
-    /** Makes an argument of the kind that a word of a command stands for; a word that is no kind stands for itself. */
+    /** Generates the argument for a placeholder in a command template. Any other token is returned unchanged. */
     @FunctionalInterface
     public interface Arguments {
         byte[] argument(String kind, Random random);
@@ -34,9 +34,9 @@ public final class RandomCommands {
     private UnaryOperator<String> normalizer = UnaryOperator.identity();
 
     /**
-     * Commands to choose from, of words that {@code arguments} replaces.
+     * Takes command templates, whose placeholders {@code arguments} replaces.
      *
-     * @param unordered names of commands whose replies come in no order
+     * @param unordered names of commands whose replies have no defined order
      */
     public RandomCommands(List<String> commands, Arguments arguments, Set<String> unordered) {
         this.commands = commands;
@@ -50,7 +50,7 @@ public final class RandomCommands {
         return this;
     }
 
-    /** Sends so many; the seed in a failure's text repeats it. */
+    /** Sends {@code count} commands. A failure's message has the seed that replays it. */
     public void compare(Path folder, long seed, int count) throws Exception {
         compare("redis-server", folder, seed, count);
     }
@@ -88,7 +88,7 @@ public final class RandomCommands {
         return command;
     }
 
-    /** The clocks of the two do not agree: numbers that are times of today are all the same. */
+    /** Formats a reply. Current timestamps are masked, because the two servers' clocks differ. */
     private static String text(Reply reply, boolean sorted) {
         return String.join("\n", ReplyText.lines(reply, sorted))
                 .replaceAll("\\(integer\\) 1[6-9]\\d{11}\\b", "(a time)");

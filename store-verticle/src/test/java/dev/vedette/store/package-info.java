@@ -1,4 +1,4 @@
-/** A store in memory, on a virtual clock, and the tests of the module as a whole. */
+/** An in-memory store on a virtual clock, and the tests of the module as a whole. */
 @NullMarked
 package dev.vedette.store;
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may do what, over HTTP. There is a user for each role, named after it. */
+/** Tests authorization over HTTP. There is a user for each role, named after it. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class AccessIT {
 

@@ -86,7 +86,7 @@ public final class Browser implements AutoCloseable {
         return driver;
     }
 
-    /** Loads a page afresh, at full width, and forgets the complaints of the one before. */
+    /** Reloads a page at full width, and clears the browser's log. */
     public void open(String url) {
         driver.get("about:blank");
         driver.manage().logs().get(LogType.BROWSER);
@@ -94,7 +94,7 @@ public final class Browser implements AutoCloseable {
         driver.get(url);
     }
 
-    /** Changes what follows the # in the address. */
+    /** Changes the URL fragment. */
     public void go(String hash) {
         script("location.hash = arguments[0]", hash);
     }
@@ -182,7 +182,7 @@ public final class Browser implements AutoCloseable {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
     }
 
-    /** The page needs no sideways scrolling. */
+    /** Asserts that the page needs no horizontal scrolling. */
     public void assertFits() {
         awaitEqual(
                 "the overflow of " + driver.getCurrentUrl(),
@@ -191,7 +191,10 @@ public final class Browser implements AutoCloseable {
                         script("return document.documentElement.scrollWidth - document.documentElement.clientWidth")));
     }
 
-    /** No script error, failed request or breach of the content security policy, but those that contain an expected text. */
+    /**
+     * Asserts that there is no script error, failed request or CSP violation, except those that contain an expected
+     * text.
+     */
     public void noComplaints(String... expected) {
         assertEquals(
                 List.of(),

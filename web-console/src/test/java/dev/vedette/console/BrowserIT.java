@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** What someone sees who looks at the page, in a real browser, which is never told to load anything again. */
+/** Tests the page's live updates in a real browser, without reloading it. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class BrowserIT {
 

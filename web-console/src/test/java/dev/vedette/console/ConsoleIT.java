@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The console on a Vert.x instance of its own, spoken to over HTTP and the event bus. */
+/** Tests the console on its own Vert.x instance, over HTTP and the event bus. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ConsoleIT {
 
@@ -94,7 +94,7 @@ class ConsoleIT {
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Has all nodes report, and waits until the console knows them. */
+    /** Publishes every node's status, and waits until the console lists them all. */
     private JsonObject awaitReported(SimulatedCluster cluster) {
         report(cluster);
         int all = cluster.reports(0).size();
@@ -115,7 +115,7 @@ class ConsoleIT {
         return objects;
     }
 
-    /** The status line and headers that the console answers a hand-made request with. */
+    /** Sends a raw request, and returns the status line and headers of the response. */
     private String raw(String request) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), console.port());
                 OutputStream out = socket.getOutputStream();
@@ -417,7 +417,9 @@ class ConsoleIT {
         assertTrue(System.nanoTime() - closedNanos < TimeUnit.SECONDS.toNanos(30));
     }
 
-    /** A node that answers only whom it lets in; the answers by the last word of the command that they are for. */
+    /**
+     * Starts a fake node that requires this login. The keys of {@code answers} are the last arguments of the commands.
+     */
     private int guarded(List<String> login, Map<String, String> answers) throws Exception {
         String auth = RespEncoder.command(ByteText.bytes(login)).toString(StandardCharsets.UTF_8);
         return vertx.createNetServer()

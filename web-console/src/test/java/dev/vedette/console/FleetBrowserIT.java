@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** The page with fifty servers, many troubles and a day of history. */
+/** Tests the page with fifty servers, many alerts and a day of history. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class FleetBrowserIT {
 

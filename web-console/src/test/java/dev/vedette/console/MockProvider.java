@@ -33,7 +33,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** An OpenID provider that logs everybody in as ann, and misbehaves on request. It checks the secret, redirect URL and PKCE. */
+/**
+ * An OpenID provider that logs every user in as ann, and misbehaves on request. It checks the secret, redirect URL and
+ * PKCE.
+ */
 final class MockProvider {
 
     /** Has characters that form encoding changes, and is long enough for HS256. */

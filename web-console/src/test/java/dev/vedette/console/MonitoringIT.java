@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What Prometheus and health probes get of a console. */
+/** Tests the console's Prometheus metrics and health probes. */
 class MonitoringIT {
 
     private record Answer(int status, String type, String text) {}

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A family of nodes that exists only as what it would say on the bus: master 6379, replicas 6380 and 6381, 6382 a
- * replica of 6381, sentinels 26379 to 26381 which guard "mymaster". A failover is played by {@link #failover()}'s steps.
+ * A deployment that exists only as its event-bus messages: master 6379, replicas 6380 and 6381, 6382 as a replica of
+ * 6381, and sentinels 26379 to 26381, which monitor "mymaster". {@link #failover()} returns the steps of a failover.
  */
 final class SimulatedCluster {
 
@@ -55,7 +55,7 @@ final class SimulatedCluster {
         }
     }
 
-    /** One step of a story: what happens, what the sentinels say, and when after the step before. */
+    /** One step of a scenario: its delay after the previous step, its change, and the sentinels' events. */
     record Step(long afterMillis, Runnable change, List<SentinelEvent> events) {}
 
     private final Map<Integer, Server> servers = new LinkedHashMap<>();
@@ -80,7 +80,7 @@ final class SimulatedCluster {
                         RESERVED_PORTS.get(NOMINAL_PORTS.indexOf(port.group())).toString());
     }
 
-    /** Lets a second pass: writes happen at the master and reach those that are linked to it. */
+    /** Advances one second, in which the master takes writes and replicates them. */
     void second() {
         seconds++;
         for (Server server : servers.values()) {
@@ -103,7 +103,7 @@ final class SimulatedCluster {
         servers.values().forEach(server -> server.linkDownSeconds = server.linkUp ? 0 : server.linkDownSeconds + 1);
     }
 
-    /** What every living node reports now. */
+    /** Returns the current status of every running node. */
     List<NodeStatus> reports(long nowMillis) {
         List<NodeStatus> reports = new ArrayList<>();
         for (Server server : servers.values()) {
@@ -142,7 +142,7 @@ final class SimulatedCluster {
         server(port).linkUp = false;
     }
 
-    /** 6379 dies; 26380 leads; 6380 takes over; 6381 is pointed to it; the others switch. */
+    /** 6379 crashes, 26380 is elected, 6380 is promoted, 6381 is repointed, and the other sentinels switch. */
     List<Step> failover() {
         String master = "master " + NAME + " " + HOST + " 6379";
         String at = " @ " + NAME + " " + HOST + " 6379";

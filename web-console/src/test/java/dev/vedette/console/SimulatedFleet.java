@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Ten families of five servers, guarded by three sentinels, with nearly every trouble that the headline knows. */
+/**
+ * Ten replication groups of five servers, monitored by three sentinels, with nearly every problem that the headline
+ * reports.
+ */
 final class SimulatedFleet {
 
     static final String MARKUP = "<img/src/onerror>";
@@ -16,7 +19,7 @@ final class SimulatedFleet {
     private static final int SERVERS = 5;
     private static final int SENTINELS = 3;
 
-    /** Reserved, since the console asks a node that falls silent. */
+    /** Reserved, because the console connects to an unresponsive node. */
     private final List<Integer> ports = Stream.generate(Ports::reserve)
             .limit(NAMES.size() * SERVERS + SENTINELS + 1L)
             .toList();

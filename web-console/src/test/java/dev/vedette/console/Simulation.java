@@ -20,7 +20,7 @@ import java.util.List;
  */
 final class Simulation {
 
-    /** INFO of a node that would like its values to be taken for markup. */
+    /** INFO with values that attempt HTML injection. */
     static final String HOSTILE_INFO =
             "# Replication\r\nrole:master\r\n# Evil\r\n" + "hostile:<img src=x onerror=\"window.owned=1\">\r\n";
 

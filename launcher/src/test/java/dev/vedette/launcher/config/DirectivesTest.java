@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every directive of the Redis and Valkey versions whose files are taken here either works, or is listed as one without
- * effect, or the server says what happens instead. {@code directives.txt} has them all.
+ * Every directive of the supported Redis and Valkey versions is implemented, is documented as having no effect, or
+ * causes a warning. {@code directives.txt} lists them all.
  */
 class DirectivesTest {
 
@@ -41,9 +41,9 @@ class DirectivesTest {
     /**
      * A line of directives.txt.
      *
-     * @param names the first as this server calls it
+     * @param names the name and its aliases, with this server's name first
      * @param standard the default
-     * @param typical another value
+     * @param typical a value other than the default
      */
     private record Line(List<String> names, String standard, String typical) {
         String name() {
@@ -73,7 +73,7 @@ class DirectivesTest {
         assertTrue(lines.size() > 200);
     }
 
-    /** Main code in which a name can stand that is obeyed. */
+    /** Returns the main sources in which the name of an implemented directive can occur. */
     private static String code() throws IOException {
         StringBuilder code = new StringBuilder();
         for (String module :
@@ -147,7 +147,6 @@ class DirectivesTest {
         }
     }
 
-    /** One section of the manual. */
     private static String section(String title) throws IOException {
         String rest = Files.readString(MANUAL).split("\n## " + title + "\n", -1)[1];
         return rest.split("\n## ", -1)[0];
@@ -216,7 +215,7 @@ class DirectivesTest {
         assertEquals(own, listed);
     }
 
-    /** Whoever adds a directive says where it comes from. */
+    /** Every directive must be listed with its origin. */
     @Test
     void allThatThereAreAreInOneOfTheLists() {
         Set<String> known = new TreeSet<>(Directives.OWN);

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The configuration files in conf/, and cluster.xml, are sound: what is in force, and every example in them. */
+/** The files in conf/ and cluster.xml are valid, including their commented-out examples. */
 class ShippedFilesTest {
 
-    /** Programs that the reader wants to see on the disk; two ways to name users, of which only one may be used. */
+    /** Examples that cannot be enabled: the scripts must exist, and aclfile excludes user lines. */
     private static final Set<String> NOT_EVERYWHERE = Set.of(
             "#sentinel notification-script mymaster /usr/local/bin/notify-operator",
             "#sentinel client-reconfig-script mymaster /usr/local/bin/reconfigure-clients",
@@ -38,7 +38,7 @@ class ShippedFilesTest {
         return Files.readAllLines(Path.of("..", "conf", name));
     }
 
-    /** With every example taken as valid. */
+    /** Returns the file with its examples uncommented. */
     private static String withExamples(String name) throws IOException {
         return lines(name).stream()
                 .filter(line -> !NOT_EVERYWHERE.contains(line))

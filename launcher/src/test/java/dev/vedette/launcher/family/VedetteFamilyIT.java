@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A family inside this JVM: replication, a failover, a return, and a second life in the same directory. */
+/**
+ * Runs a deployment inside this JVM: replication, a failover, the old master's return, and a restart in the same
+ * directory.
+ */
 @Isolated("a process that another test spawns holds the sockets of this JVM for some milliseconds")
 class VedetteFamilyIT {
 

@@ -1,4 +1,4 @@
-/** Tests of whole families, and of the files they start from. */
+/** Tests of whole deployments, and of their configuration files. */
 @NullMarked
 package dev.vedette.launcher.family;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SyslogTest {
 
-    /** Facility and level, local time without a year, who speaks. */
+    /** The priority, the local time without a year, and the identifier with the PID. */
     private static final String HEAD = "<%d>[A-Z][a-z]{2} [ 123]\\d \\d\\d:\\d\\d:\\d\\d %s\\[\\d+]: ";
 
     @TempDir

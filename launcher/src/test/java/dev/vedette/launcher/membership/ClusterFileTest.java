@@ -37,7 +37,7 @@ class ClusterFileTest {
         shipped = Files.readString(Path.of("..", "cluster.xml"));
     }
 
-    /** What is said of the file, after its name. */
+    /** Returns the error message, without the file name. */
     private String refusal() {
         String message = String.valueOf(
                 assertThrows(IOException.class, () -> ClusterFile.read(file)).getMessage());
@@ -81,7 +81,7 @@ class ClusterFileTest {
         assertTrue(refusal().contains("UTF-8"));
     }
 
-    /** No host can have an address from 240.0.0.0 on: they are reserved. Test machines do have some from 192.0.2.0. */
+    /** 240.0.0.0/4 is reserved, so no host has such an address. Test machines may have one in 192.0.2.0/24. */
     @Test
     void aNetworkThatTheHostIsNotInIsAMistake() throws IOException {
         String refusal = refusal("<interface>127.0.0.1<", "<interface>240.0.2.*<");
@@ -114,7 +114,7 @@ class ClusterFileTest {
         Throwable received = service.toObject(service.toData(failure));
         assertEquals(RetryableHazelcastException.class.getName() + ": deeper", String.valueOf(received.getCause()));
         assertEquals("beside", received.getSuppressed()[0].getMessage());
-        // Without it, no part of a cluster that was cut in two is merged again.
+        // Hazelcast needs this class to merge a cluster after a network partition.
         assertEquals(ClusterState.FROZEN, service.<ClusterState>toObject(service.toData(ClusterState.FROZEN)));
         Data foreign = service.toData(new BitSet());
         Throwable refusal = assertThrows(HazelcastSerializationException.class, () -> service.toObject(foreign));

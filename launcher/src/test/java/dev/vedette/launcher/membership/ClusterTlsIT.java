@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members with certificates of one authority hear one another, and nobody else does. */
+/** Members with certificates from the same CA receive each other's messages, and other peers do not. */
 class ClusterTlsIT {
 
     private static final Path CERTIFICATES =
@@ -56,7 +56,7 @@ class ClusterTlsIT {
         return files;
     }
 
-    /** What a member hears that has joined with these files. */
+    /** Joins a member with these TLS files, and returns the list that collects the votes it receives. */
     private List<BallotCast> joined(Map<ClusterKeyFile, String> files) throws Exception {
         Path file = directory.resolve("cluster.xml");
         Files.writeString(

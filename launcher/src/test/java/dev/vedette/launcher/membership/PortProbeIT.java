@@ -29,14 +29,14 @@ class PortProbeIT {
         }
     }
 
-    /** Greets whoever connects, once. */
+    /** Accepts one connection and sends the text. */
     private static InetSocketAddress greeting(ServerSocket server, String words) {
         Thread.ofVirtual().start(() -> {
             try (Socket socket = server.accept()) {
                 socket.getOutputStream().write(words.getBytes(StandardCharsets.US_ASCII));
                 socket.getInputStream().readAllBytes();
             } catch (IOException e) {
-                // The probe has gone.
+                // The probe has closed the connection.
             }
         });
         return (InetSocketAddress) server.getLocalSocketAddress();

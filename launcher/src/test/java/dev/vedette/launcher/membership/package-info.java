@@ -1,4 +1,4 @@
-/** How processes find one another, in small: what files are refused for, and what is said of hosts that are missing. */
+/** Tests of Hazelcast membership: invalid configuration files, TLS, and the reports of unreachable hosts. */
 @NullMarked
 package dev.vedette.launcher.membership;
 

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A command without a row would be slow when it is first called, and no benchmark would look at it. */
+/** The warm-up and the first-call benchmark both skip a command that has no row in every-command.txt. */
 class EveryCommandTest {
 
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "commands.md");
     private static final String ROW = "| ";
-    /** Takes seconds by its nature. */
+    /** This command takes seconds. */
     private static final String LEFT_OUT = "PFSELFTEST";
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MemoryWatchIT {
 
-    /** Fills the heap to the last byte from two threads, one of which takes whatever becomes free. */
+    /** Exhausts the heap from two threads, one of which allocates any memory that becomes free. */
     static final class Glutton {
         private static volatile Object[] held = {};
 
@@ -24,7 +24,7 @@ class MemoryWatchIT {
                 try {
                     eat();
                 } catch (OutOfMemoryError full) {
-                    // As an event loop does, it goes on.
+                    // Continues after the error, as an event loop does.
                 }
             }
         }

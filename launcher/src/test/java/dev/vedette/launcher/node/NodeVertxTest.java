@@ -17,7 +17,7 @@ import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A node's Vert.x rests on internal classes, which an upgrade may change. */
+/** A node's Vert.x depends on internal classes, which an upgrade may change. */
 class NodeVertxTest {
 
     @Test

@@ -21,7 +21,7 @@ class WarmUpIT {
     @TempDir
     Path temporary;
 
-    /** It fails when anything of it is not as it should be. */
+    /** The warm-up throws if any of its steps fails. */
     @Test
     void comesToItsEndAndLeavesNothing() throws Exception {
         Path forgotten = Files.createDirectory(temporary.resolve("vedette-warm-up1"));

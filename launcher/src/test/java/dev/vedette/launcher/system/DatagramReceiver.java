@@ -19,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Takes datagrams at a Unix socket, as systemd and syslogd do. */
+/** Receives datagrams on a Unix socket, as systemd and syslogd do. */
 public final class DatagramReceiver implements AutoCloseable {
 
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -27,7 +27,7 @@ public final class DatagramReceiver implements AutoCloseable {
     private final Channel channel;
     private final Path socket;
 
-    /** Listens at that path from now on. */
+    /** Starts listening on the path. */
     public DatagramReceiver(Path socket) throws InterruptedException {
         this.socket = socket;
         BlockingQueue<String> queue = heard;
@@ -45,7 +45,7 @@ public final class DatagramReceiver implements AutoCloseable {
                 .channel();
     }
 
-    /** The next one, or null when none comes for half a minute. */
+    /** Returns the next datagram, or null after 30 seconds. */
     public @Nullable String next() throws InterruptedException {
         return heard.poll(30, TimeUnit.SECONDS);
     }

@@ -18,7 +18,7 @@ class OomScoreTest {
     Path folder;
 
     private static String set(OomScore score, Path file, String mode, int value) throws IOException {
-        // The kernel's file has no length: what is written replaces what can be read.
+        // Unlike the file in /proc, this one is not truncated by a write, so only its first line counts.
         assertTrue(score.set(mode, value));
         return Files.readString(file).lines().findFirst().orElseThrow();
     }

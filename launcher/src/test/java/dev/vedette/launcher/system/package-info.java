@@ -1,4 +1,4 @@
-/** Tests of what Linux offers a process. */
+/** Tests of the integration with Linux. */
 @NullMarked
 package dev.vedette.launcher.system;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seeded property tests: what the verification reports about randomly damaged files, and what a repair leaves. */
+/** Seeded property tests of the verification and repair of randomly damaged files. */
 class DamageTest {
 
     private Path directory;

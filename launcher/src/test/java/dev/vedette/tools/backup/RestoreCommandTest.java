@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a restore does to the files of a data directory. */
+/** Tests the effect of a restore on the files of a data directory. */
 class RestoreCommandTest {
 
     private static final String SET = command("SET", "k", "v");

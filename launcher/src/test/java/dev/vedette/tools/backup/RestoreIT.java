@@ -92,7 +92,7 @@ class RestoreIT {
             start(server, "--appendonly", appendOnly);
             assertEquals(digest, run(server, "DEBUG DIGEST"));
         }
-        // The restore must not have left an AOF that hides what was written since.
+        // The restore must not have left an AOF that hides later writes.
         digest = run(server, "SET newer v", "SAVE", "DEBUG DIGEST");
         stop(server);
         start(server, "--appendonly", "yes");

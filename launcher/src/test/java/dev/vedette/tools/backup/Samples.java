@@ -49,7 +49,7 @@ final class Samples {
         return "appendonly.aof." + number + ".incr.aof";
     }
 
-    /** Writes an AOF directory whose manifest has a replication position and a field that nobody knows. */
+    /** Writes an AOF directory whose manifest has a replication position and an unknown field. */
     static Path aof(Path directory, String base, String... increments) throws IOException {
         write(directory.resolve(BASE), base);
         StringBuilder manifest = new StringBuilder("file " + BASE + " seq 1 type b\n");

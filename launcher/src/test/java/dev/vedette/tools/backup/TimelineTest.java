@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where a point-in-time restore stops. The base file is from second 100. */
+/** Tests where a point-in-time restore stops. The base file is from second 100. */
 class TimelineTest {
 
     private static final String SET = command("SET", "k", "v");

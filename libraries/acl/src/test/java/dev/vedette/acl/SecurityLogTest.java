@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.vedette.acl.SecurityLog.Violation;
 import org.junit.jupiter.api.Test;
 
-/** The same offence within a minute is counted, if it is among the latest. */
+/** A repeated denial within a minute increments the count of a recent entry. */
 class SecurityLogTest {
 
     private final SecurityLog log = new SecurityLog();

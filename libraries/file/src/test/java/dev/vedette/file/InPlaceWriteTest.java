@@ -29,7 +29,9 @@ class InPlaceWriteTest {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /** What the disk holds when the process ends after that many bytes; a cut counts one for each byte cut off. */
+    /**
+     * Returns the file's contents after a crash at {@code count} bytes. A truncation counts one for each byte removed.
+     */
     private static byte[] stoppedAfter(int count, byte[] old, List<Step> steps) {
         byte[] disk = old;
         int left = count;
@@ -69,7 +71,7 @@ class InPlaceWriteTest {
         return length;
     }
 
-    /** Whether both say the same lines. The beginning of a copy may stay behind as a comment, which says nothing. */
+    /** Returns true if both have the same lines, ignoring the comment that an incomplete copy can leave behind. */
     private static boolean saysTheSame(byte[] file, byte[] contents) {
         return lines(InPlaceWrite.contents(file)).equals(lines(contents));
     }

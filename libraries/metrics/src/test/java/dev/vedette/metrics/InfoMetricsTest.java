@@ -88,7 +88,7 @@ class InfoMetricsTest {
         assertFalse(sentinel.metrics().contains("redis_db_keys"));
     }
 
-    /** Nodes may say anything; Prometheus must still be able to read the rest. */
+    /** Malformed INFO from a node must not make the remaining metrics unreadable for Prometheus. */
     @Test
     void takesWhateverANodeSays() {
         PrometheusText odd = metrics(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BytePathTest {
 
-    /** A name in UTF-8, one in Latin-1, and what URIs and shells would take for something else. */
+    /** Names in UTF-8 and Latin-1, and with characters that are special in URIs and shells. */
     private static final List<String> NAMES =
             List.of("B\u00c3\u00bcro", "B\u00fcro", "50% #1?", "a b\"c'd", "\u00ff\u0001", "plain");
 
@@ -33,7 +33,7 @@ class BytePathTest {
         }
     }
 
-    /** Runs this class under other locales: the one of a service or a container has no name for most bytes. */
+    /** Runs this class under other locales. The C locale of a service or container cannot decode most bytes. */
     @Test
     void theLocaleDoesNotMatter(@TempDir Path folder) throws Exception {
         for (String locale : List.of("C", "C.UTF-8")) {

@@ -57,7 +57,7 @@ class GlobTest {
         assertEquals(text.isEmpty() ? pattern.isEmpty() : tryAll(pattern, text), matches(pattern, text));
     }
 
-    /** The definition, without a thought for time: a star takes any number of bytes. */
+    /** The reference implementation, by exhaustive backtracking: a star matches any number of bytes. */
     private static boolean tryAll(String pattern, String text) {
         if (pattern.isEmpty()) {
             return text.isEmpty();

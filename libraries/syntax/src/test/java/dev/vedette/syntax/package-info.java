@@ -1,4 +1,4 @@
-/** Tests of the text that operators and clients type: seeded properties, and a real redis-server's own answers. */
+/** Tests of the syntax of configuration and arguments, by seeded properties and against a real redis-server. */
 @NullMarked
 package dev.vedette.syntax;
 

@@ -123,7 +123,7 @@ class BacklogTest {
         }
         backlog.trim(backlog.end());
         assertEquals(64 * BLOCK, backlog.historyBytes());
-        backlog.resize(100); // less than the smallest size
+        backlog.resize(100); // Below the minimum size.
         backlog.trim(backlog.end());
         assertTrue(backlog.historyBytes() >= Backlog.SIZE_BYTES_MIN);
         assertTrue(backlog.historyBytes() <= 3 * BLOCK, "history " + backlog.historyBytes());
@@ -188,7 +188,7 @@ class BacklogTest {
         check(left, 0);
         assertEquals(0, kept.refCnt());
         assertEquals(0, left.refCnt());
-        backlog.release(); // once more does nothing
+        backlog.release(); // A second release has no effect.
     }
 
     @Test

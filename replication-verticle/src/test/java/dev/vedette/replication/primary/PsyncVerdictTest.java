@@ -14,7 +14,7 @@ class PsyncVerdictTest {
     private static final String B = "b".repeat(40);
     private static final String C = "c".repeat(40);
 
-    /** History A from 500 on (first byte kept 501) to 1000, before 801 it was called B. */
+    /** The backlog of history A holds offsets 501 to 1000. Before offset 801, the replication ID was B. */
     @ParameterizedTest
     @CsvSource({
         "?, -1, FULL_ASKED_FOR",

@@ -13,7 +13,7 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The states of replicas that are served, and of the snapshot that they get. */
+/** Tests the state transitions of connected replicas and of their snapshot. */
 class StatesTest {
 
     private static ServedReplica.State go(ServedReplica.State... states) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which commands stop the stream to which replica. */
+/** Tests which commands disconnect which replica versions. */
 class StreamScannerTest {
 
     private static final List<String> SERVERS =

@@ -64,7 +64,7 @@ class ArrivingFileTest {
                 file.grown(count);
                 at += count;
             }
-            out.write(1); // not said to be there
+            out.write(1); // Written, but never announced with grown().
         }
         file.end();
         assertArrayEquals(bytes, read.get(PATIENCE_SECONDS, TimeUnit.SECONDS));

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A full synchronization between a master that is bytes and a store that keeps what it reads; the clock stands still. */
+/** Runs a full sync from a recorded byte stream into a fake store, with a fixed clock. */
 class FullSyncTest {
 
     private static final int SEEDS = 20;
@@ -48,7 +48,7 @@ class FullSyncTest {
     private Vertx vertx;
     private Context context;
     private NodeServices node;
-    /** What the store answers to a load; null when it succeeds. */
+    /** The store's error for a load, or null if the load succeeds. */
     private volatile @Nullable String refusal;
 
     private volatile byte[] loaded = {};
@@ -109,7 +109,7 @@ class FullSyncTest {
         }
     }
 
-    /** The link and its owner: remembers what they are told. */
+    /** Records the callbacks to the link and its owner. */
     private static final class Told implements FullSync.Link, FullSync.LoadGate {
         final List<String> lines = new CopyOnWriteArrayList<>();
         final CompletableFuture<String> outcome = new CompletableFuture<>();
@@ -153,7 +153,7 @@ class FullSyncTest {
         return new FullSync(node, config.build(), 1, "b".repeat(40), 17, withoutFile, told, told);
     }
 
-    /** Feeds the bytes in pieces of any size; answers how many the synchronization took. */
+    /** Feeds the bytes in pieces of random size, and returns how many the sync consumed. */
     private CompletableFuture<Integer> feed(FullSync sync, Told told, Buffer bytes, Random random) {
         CompletableFuture<Integer> taken = new CompletableFuture<>();
         context.runOnContext(begin -> {

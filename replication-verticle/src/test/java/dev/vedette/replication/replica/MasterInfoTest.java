@@ -36,7 +36,7 @@ class MasterInfoTest {
                 .empty();
     }
 
-    /** A client that writes at once must not make it look like a master with data. */
+    /** A write right after the start must not make it look like a master with data. */
     @Test
     void aMasterIsEmptyForAMinuteAfterItStartedSo() {
         assertTrue(emptyWithKeys("0", "0", "5"));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A link that ends while it is paused leaves no buffer behind. */
+/** A link that closes while it is paused leaks no buffer. */
 @ExtendWith(VertxExtension.class)
 class MasterSocketTest implements MasterSocket.Listener {
 

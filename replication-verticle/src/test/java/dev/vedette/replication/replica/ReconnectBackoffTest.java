@@ -35,7 +35,7 @@ class ReconnectBackoffTest {
                 List.of(1000L, 2000L, 4000L, 8000L, 16_000L, 32_000L, 60_000L, 60_000L),
                 next(8, pauses::afterLoadFailure));
         assertTrue(pauses.isRepeating());
-        // A master that is restarted meanwhile is found soon, and its data is still in question.
+        // Reconnects stay fast, to find a restarted master, but do not reset the backoff for load failures.
         assertEquals(100, pauses.afterNoLink());
         assertEquals(60_000, pauses.afterLoadFailure());
         pauses.reset();

@@ -76,7 +76,7 @@ class NotificationScriptsTest {
             return true;
         });
         assertTrue(next().startsWith("+script-child "));
-        // The event loop is free, and so is the next script.
+        // Neither the event loop nor the next script is blocked.
         onLoop(() -> {
             scripts.run("quick.sh", List.of());
             return true;

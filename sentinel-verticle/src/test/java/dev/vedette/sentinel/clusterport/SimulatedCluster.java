@@ -26,7 +26,7 @@ final class SimulatedCluster implements AutoCloseable {
 
     static final System.Logger LOG = System.getLogger("simulated-cluster");
 
-    /** Keeps the level, which hides the routine log lines. */
+    /** A strong reference keeps the level, which hides the routine log lines. */
     private static final Logger QUIET = Logger.getLogger(LOG.getName());
 
     static {

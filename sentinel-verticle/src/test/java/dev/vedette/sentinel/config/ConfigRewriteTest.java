@@ -68,7 +68,7 @@ class ConfigRewriteTest {
                 Map.of());
     }
 
-    /** What a real redis-sentinel 7.0.15 makes of this file, but for the order of its own first three lines. */
+    /** The expected text is that of redis-sentinel 7.0.15, except for the order of its first three generated lines. */
     @Test
     void aFirstRewriteKeepsWhatTheOperatorWroteAndAppendsTheRest() throws IOException {
         String old = """

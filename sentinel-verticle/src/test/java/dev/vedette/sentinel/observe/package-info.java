@@ -1,4 +1,4 @@
-/** Names are found without waiting for whoever does not answer. */
+/** Tests of host name resolution and of the links to nodes. */
 @NullMarked
 package dev.vedette.sentinel.observe;
 

@@ -12,8 +12,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random life of a cluster: it finds itself, suffers for a while, is healed, and must then come to rest with one
- * master that everyone follows and every sentinel knows.
+ * One random run of a deployment: discovery, a period of faults, and recovery. It must then converge on one master that
+ * every replica follows and every sentinel reports.
  */
 final class Chaos {
 
@@ -86,7 +86,7 @@ final class Chaos {
         return new Persisted.Entry(name, settings, first.address, 0, 0, List.of(), List.of());
     }
 
-    /** Timers in about a fifth of their usual size, so that much happens in little time. */
+    /** Scales the timers to about a fifth, so that a short run has many events. */
     static Rules quick(Rules rules) {
         Rules quick = rules;
         Map<String, Long> timers = Map.of(
@@ -113,7 +113,7 @@ final class Chaos {
         return world.transcript();
     }
 
-    /** How long after healing it came to rest. */
+    /** Returns the time from the end of the faults until convergence. */
     long restMs() {
         return restMs;
     }
@@ -147,7 +147,7 @@ final class Chaos {
         restMs = comeToRest();
     }
 
-    /** Runs until all has been well for a while; how long it took to become so. */
+    /** Runs until the deployment has been stable for a while, and returns the time that it took to converge. */
     private long comeToRest() {
         long healedMs = world.now();
         long restSinceMs = -1;
@@ -168,7 +168,9 @@ final class Chaos {
         return restSinceMs - healedMs;
     }
 
-    /** While all is well: what replicas hold that refuse an empty master is not lost. */
+    /**
+     * Restarts the master of a healthy group without its data. With replica-refuse-empty-master, the data must survive.
+     */
     private void aMasterComesBackEmpty() {
         String group = groups.get(random.nextInt(groups.size()));
         SimNode master = world.nodes.stream()
@@ -215,7 +217,7 @@ final class Chaos {
         return true;
     }
 
-    /** What is not yet as it should be, null if all is well. */
+    /** Returns the reason why the deployment has not converged, or null if it has. */
     private @Nullable String unrest() {
         for (String group : groups) {
             SimNode only = null;
@@ -251,7 +253,7 @@ final class Chaos {
     // ------------------------------------------------------------------ faults
 
     private SimNode node() {
-        // Masters suffer most.
+        // Most faults hit a master.
         List<SimNode> masters =
                 world.nodes.stream().filter(n -> n.master == null && n.up).toList();
         return masters.isEmpty() || random.nextInt(3) == 0

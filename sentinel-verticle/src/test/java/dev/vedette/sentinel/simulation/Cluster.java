@@ -8,7 +8,7 @@ import dev.vedette.sentinel.decide.Replica;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A simulated cluster for a scripted scenario: real timers, a steady network, nothing random but the seed 1. */
+/** A simulated deployment for a scripted scenario, with the default timers, a reliable network and the seed 1. */
 final class Cluster {
 
     static final String GROUP = "host6379";
@@ -108,7 +108,7 @@ final class Cluster {
         return replica;
     }
 
-    /** Lines of the transcript of one sentinel or node, without time and name, from that moment on. */
+    /** Returns the transcript lines of one sentinel or node since {@code sinceMs}, without their time and name. */
     List<String> said(String who, long sinceMs) {
         List<String> lines = new ArrayList<>();
         for (String line : world.transcript().lines().toList()) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Masters that are down although they answer, and replicas that would do no better. */
+/** Tests masters that reply with errors, and replicas that would fail in the same way. */
 class FailoverViabilityTest {
 
     private static final String WITHHELD = "-failover-abort-no-good-slave master host6379 127.0.0.1 6379 #";

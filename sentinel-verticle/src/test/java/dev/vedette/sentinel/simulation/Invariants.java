@@ -16,7 +16,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What must hold after every step of every sentinel, whatever happens around it. */
+/** The invariants that must hold after every step of every sentinel. */
 final class Invariants {
 
     private static final long NEWS_MS = 5000;
@@ -125,7 +125,7 @@ final class Invariants {
         }
     }
 
-    /** Somebody else of the group had data a moment ago, by the time that news take. */
+    /** A sentinel may report lost data only if another node of the group had data within the propagation delay. */
     private void lostData(SimSentinel sentinel, String group) {
         Master watched = sentinel.state.masters().get(group);
         require(watched != null, sentinel, "it missed data in a group that it does not watch");
@@ -147,7 +147,7 @@ final class Invariants {
         if (was == null || master == null) {
             return;
         }
-        // After a hand-over the new master is told once more what it is already, which may end the failover.
+        // After a planned failover, the new master gets a redundant promotion command, which may end the failover.
         boolean told = was.failover().handOver() == Failover.HandOver.ASKED
                 && replica.equals(was.failover().promoted())
                 && master.currentAddress().equals(replica);
@@ -159,7 +159,7 @@ final class Invariants {
                 sentinel,
                 "it promoted without being the leader of epoch " + election.epoch());
         promotions += told ? 0 : 1;
-        // A node that was chosen before its trouble was known is told again when the first word was lost.
+        // If the first promotion command was lost, it is repeated even if the node's disk error has become known since.
         boolean chosenBefore = was.failover().state() == Failover.State.WAIT_PROMOTION
                 && replica.equals(was.failover().promoted());
         if (!told && !chosenBefore) {
@@ -168,8 +168,8 @@ final class Invariants {
     }
 
     /**
-     * A master that answers MISCONF is replaced by a node that cannot save either at most once, and never if that is
-     * known before, until a disk of the group is filled or mended.
+     * A master that replies MISCONF is replaced by a node that also cannot save at most once, and never if that is
+     * known beforehand. The count restarts when a disk of the group fills up or recovers.
      */
     private void helps(SimSentinel sentinel, Master master, Address replica) {
         SimNode chosen = world.nodeAt(replica);
@@ -191,19 +191,19 @@ final class Invariants {
         }
     }
 
-    /** The disks of that group have changed: a failover may help again. */
+    /** Notes that a disk of the group has filled up or recovered, so that a failover may help again. */
     void disksChanged(String group) {
         useless.remove(group);
     }
 
-    /** That sentinel crashes and has not saved what it last said. */
+    /** Forgets the epochs that the sentinel has announced, because it crashed without persisting them. */
     void forgets(SimSentinel sentinel) {
         saidCurrentEpoch.remove(sentinel.id);
         saidConfigEpoch.keySet().removeIf(said -> said.sentinel().equals(sentinel.id));
         useless.clear();
     }
 
-    /** What others see of a vote of its own must be on its disk. */
+    /** A sentinel must persist its vote before sending it. */
     void carriedOut(SimSentinel sentinel, Effect effect) {
         if (effect instanceof Effect.CastBallot e) {
             onDisk(sentinel, e.master(), e.epoch());

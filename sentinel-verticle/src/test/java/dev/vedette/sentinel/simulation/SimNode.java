@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A data node: it has a role, an offset, and a link to its master that goes up after a sync and down with its peer. Its
- * data are a number that tells from which empty start they come, 0 for none.
+ * A simulated data node with a role, an offset and a replication link. The link is up from the end of a sync until the
+ * master fails. The dataset is a number that identifies the empty start that it grew from, or 0 if it is empty.
  */
 final class SimNode {
 
@@ -28,13 +28,13 @@ final class SimNode {
     boolean announced = true;
     boolean rewritesConfig = true;
 
-    /** Whether it knows FAILOVER. */
+    /** Whether it supports FAILOVER. */
     boolean handsOver = true;
 
     /** Whether it refuses to follow a master that has lost its data. */
     boolean refusesEmptyMaster;
 
-    /** How long nobody writes to a master that has become empty. */
+    /** The time without writes after a master has become empty. */
     long quietMs = Long.MAX_VALUE / 2;
 
     boolean up = true;
@@ -52,22 +52,22 @@ final class SimNode {
     long data;
     boolean linkUp;
 
-    /** Whether it says that it loads. */
+    /** Whether it reports that it is loading. */
     boolean loading;
 
     /** Whether its snapshots fail from now on. */
     boolean diskFull;
 
-    /** Whether it takes snapshots; what it does not try cannot fail. */
+    /** Whether it takes snapshots. Without them, a full disk has no effect. */
     boolean saves = true;
 
-    /** What it answers to PING while nothing of its own is wrong. */
+    /** The reply to PING while the node has no error of its own. */
     Event.Pong answer = Event.Pong.PONG;
 
     private boolean saveFailed;
     private long lastSaveMs;
 
-    /** When it last had data. */
+    /** The last time at which it had data. */
     long heldDataMs = -1;
 
     private boolean loadedNothing;
@@ -174,14 +174,14 @@ final class SimNode {
         data = other.data;
     }
 
-    /** A history of its own from here on, which begins where the one before ends. */
+    /** Starts a new replication history at the current offset. */
     private void branchOff() {
         replid2 = replid;
         sharedOffset = offset;
         replid = world.random.nextLong();
     }
 
-    /** It has another role, as one of ours says it. */
+    /** Announces a role change on the hello channel, as a Vedette server does. */
     private void notifySentinels() {
         for (SimSentinel sentinel : world.sentinels) {
             sentinel.hearOther(this);
@@ -196,7 +196,7 @@ final class SimNode {
 
     // ------------------------------------------------------------------ commands
 
-    /** Runs a command that arrived, or keeps it until the process goes on. */
+    /** Runs a received command, or queues it while the process is paused. */
     void receive(Runnable command) {
         if (!up) {
             return;
@@ -246,7 +246,6 @@ final class SimNode {
                 new Persistence(loading, saveFailed, 1 + lastSaveMs / 1000));
     }
 
-    /** FLUSHALL. */
     void flushAll() {
         world.say(name(), "deletes all keys");
         data = 0;
@@ -254,7 +253,7 @@ final class SimNode {
         emptySinceMs = world.now();
     }
 
-    /** SLAVEOF with all that comes with it. */
+    /** Applies a sentinel's SLAVEOF and the commands that accompany it. */
     void slaveOf(@Nullable Address newMaster, SimSentinel orderedBy) {
         boolean changes = newMaster == null ? master != null : !newMaster.equals(master);
         if (changes) {
@@ -275,9 +274,9 @@ final class SimNode {
     }
 
     /**
-     * FAILOVER TO a replica: once it has everything, the two change places.
+     * Handles FAILOVER TO: once the replica has caught up, the two swap roles.
      *
-     * @return why not, null when it will be tried
+     * @return the error, or null if the failover starts
      */
     @Nullable
     String handOver(Address to, long timeoutMs) {

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A sentinel's shell in the simulated world: carries out effects, turns what comes back into events. */
+/** The simulated runtime of a sentinel: runs its effects, and turns the replies into events. */
 final class SimSentinel {
 
-    /** An event that waits for its moment. */
+    /** An event that is created when it is delivered. */
     interface Happening {
         Event at(Moment moment);
     }
@@ -54,7 +54,7 @@ final class SimSentinel {
     private int life;
     private long tickNumber;
     private long requests;
-    // Ordered by insertion: an order by hash would differ from run to run, and with it every delay drawn.
+    // In insertion order, because hash order would differ between runs and change the random delays.
     private final Map<Key, Connection> connections = new LinkedHashMap<>();
     private final Map<Long, Answer> waiting = new LinkedHashMap<>();
     private final List<Happening> inbox = new ArrayList<>();
@@ -63,10 +63,10 @@ final class SimSentinel {
     /** Whether its file cannot be written. */
     boolean diskFull;
 
-    /** What the last step came to. */
+    /** The effects of the last step. */
     List<Effect> lastEffects = List.of();
 
-    /** How many effects of the next step that changes the disk are carried out before a crash; -1 for no crash. */
+    /** The number of effects to run before crashing, in the next step that writes to disk; -1 for no crash. */
     private int crashAfterEffects = -1;
 
     private interface Answer {
@@ -218,7 +218,7 @@ final class SimSentinel {
         return true;
     }
 
-    /** Tries each second until it works. */
+    /** Retries every second until the save succeeds. */
     private void saveLater() {
         int mine = life;
         world.in(1000, () -> {
@@ -304,7 +304,7 @@ final class SimSentinel {
         };
         connections.put(key, connection);
         if (connection.host < 0 || !world.reachBothWays(host, connection.host)) {
-            return; // SYN into the void.
+            return; // The SYN gets no response.
         }
         world.in(world.delay() * 2, () -> {
             if (connections.get(key) == connection) {
@@ -323,7 +323,7 @@ final class SimSentinel {
         return otherHost >= 100 ? world.sentinels.get(otherHost - 100).up : world.nodes.get(otherHost).up;
     }
 
-    /** That node is gone: TCP says so where it can. */
+    /** Resets the connections to a node that has crashed, if the network allows. */
     void lost(SimNode node) {
         for (Key key : List.copyOf(connections.keySet())) {
             if (key.link() instanceof LinkId.ToNode to && to.address().equals(node.address)) {
@@ -340,7 +340,7 @@ final class SimSentinel {
         }
     }
 
-    /** CLIENT KILL of all normal and pubsub clients but the one that ordered it. */
+    /** Applies CLIENT KILL to all normal and pub/sub connections except the one that sent it. */
     void killedBy(SimNode node, boolean ordering) {
         for (Key key : List.copyOf(connections.keySet())) {
             if (key.link() instanceof LinkId.ToNode to
@@ -388,7 +388,7 @@ final class SimSentinel {
         });
     }
 
-    /** Brings an answer back over the command connection. */
+    /** Delivers a reply over the command connection. */
     private void reply(LinkId link, Happening happening) {
         Connection connection = connections.get(new Key(link, Channel.COMMAND));
         if (connection == null) {
@@ -405,7 +405,7 @@ final class SimSentinel {
         request(link, () -> {
             Connection connection = connections.get(new Key(link, Channel.COMMAND));
             if (connection != null && connection.host >= 100 && world.sentinels.get(connection.host - 100).paused) {
-                return; // Its kernel takes the bytes, nobody answers; the next PING will be.
+                return; // The kernel accepts the bytes, but the paused process does not reply.
             }
             Event.Pong answer = connection != null && connection.host < 100
                     ? world.nodes.get(connection.host).pong()
@@ -471,7 +471,7 @@ final class SimSentinel {
         LinkId.ToNode link = new LinkId.ToNode(node.group, node.address);
         Connection connection = open(link, Channel.PUBSUB);
         if (connection != null) {
-            // Hellos may overtake one another: what order they come in must not matter.
+            // Hellos may be reordered, which must not matter.
             world.send(node.host, host, 0, () -> {
                 if (connections.get(new Key(link, Channel.PUBSUB)) == connection) {
                     feed(m -> new Event.HelloReceived(m, link, hello));
@@ -480,7 +480,7 @@ final class SimSentinel {
         }
     }
 
-    /** That node says something on the channel of the hellos that is none. */
+    /** Delivers a message from the node on the hello channel that is not a hello. */
     void hearOther(SimNode node) {
         LinkId.ToNode link = new LinkId.ToNode(node.group, node.address);
         Connection connection = open(link, Channel.PUBSUB);

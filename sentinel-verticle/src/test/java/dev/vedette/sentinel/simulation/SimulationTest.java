@@ -14,15 +14,16 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Thousands of random lives. {@code -Dvedette.sim.seeds=100000} runs more, {@code -Dvedette.sim.first=N} others, {@code
- * -Dvedette.sim.seed=N} (or {@code make sim SEED=N}) that one alone, with its transcript on standard output.
+ * Runs thousands of seeded scenarios. {@code -Dvedette.sim.seeds=100000} sets their number, and
+ * {@code -Dvedette.sim.first=N} the first seed. {@code -Dvedette.sim.seed=N} or {@code make sim SEED=N} replays one
+ * seed and prints its transcript.
  */
 @Execution(ExecutionMode.SAME_THREAD)
 class SimulationTest {
 
     private static final int FAILURES_SHOWN_MAX = 20;
 
-    /** What became of some lives. */
+    /** The totals over a range of seeds. */
     private record Outcome(long elections, long promotions, long losses, long fullDisks, List<String> failures) {}
 
     @Test
@@ -43,7 +44,7 @@ class SimulationTest {
                                 outcome.failures.stream()
                                         .limit(FAILURES_SHOWN_MAX)
                                         .toList()));
-        // A simulation in which nothing happens proves nothing.
+        // Guards against a simulation that passes because nothing happens.
         assertTrue(outcome.elections > seeds / 4, "only " + outcome.elections + " elections in " + seeds + " lives");
         assertTrue(outcome.promotions > seeds / 4, "only " + outcome.promotions + " promotions in " + seeds + " lives");
         assertTrue(outcome.losses > seeds / 4, "only " + outcome.losses + " losses of data in " + seeds + " lives");
@@ -52,7 +53,7 @@ class SimulationTest {
                 "only " + outcome.fullDisks + " masters replaced for a full disk in " + seeds + " lives");
     }
 
-    /** Each processor takes the next life; they share nothing. */
+    /** Runs the seeds on all cores. The runs share no state. */
     private static Outcome live(long first, long seeds) throws InterruptedException, ExecutionException {
         AtomicLong next = new AtomicLong(first);
         int threads = Runtime.getRuntime().availableProcessors();

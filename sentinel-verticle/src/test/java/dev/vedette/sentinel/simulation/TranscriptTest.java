@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Scenarios whose whole course is kept as text in {@code src/test/resources/transcripts/sentinel}. {@code
- * -Dvedette.transcripts.record=true} writes them anew; the diff is then to be reviewed line by line.
+ * Compares scenarios with their transcripts in {@code src/test/resources/transcripts/sentinel}.
+ * {@code -Dvedette.transcripts.record=true} rewrites the files; review the diff afterwards.
  */
 class TranscriptTest {
 
@@ -23,7 +23,7 @@ class TranscriptTest {
     void theTutorialsFailoverWithOneSentinel() throws IOException {
         Cluster cluster = tutorial(1, 1);
         compare("tutorial-one-sentinel", cluster);
-        // Literally the events of the tutorial, in its order.
+        // Exactly the events of the tutorial, in the same order.
         String promoted = " slave 127.0.0.1:6380 127.0.0.1 6380 @ host6379 127.0.0.1 6379";
         String other = " slave 127.0.0.1:6381 127.0.0.1 6381 @ host6379 127.0.0.1 6379";
         String master = " master host6379 127.0.0.1 6379";

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** One test for each trap that sentinels are known to fall into, named by the trap. */
+/** One test for each known pitfall of Sentinel implementations. */
 class TrapsTest {
 
     private static final String GROUP = Cluster.GROUP;
@@ -180,7 +180,7 @@ class TrapsTest {
         cluster.run(15_000);
         SimSentinel first = cluster.sentinel(1);
         long epoch = cluster.master(1).configEpoch();
-        // Somebody knows a newer epoch: perhaps a newer configuration is on its way.
+        // Another sentinel has a newer epoch, so a newer configuration may be about to arrive.
         Hello newer = new Hello(
                 cluster.sentinel(2).address,
                 cluster.sentinel(2).id,
@@ -369,7 +369,7 @@ class TrapsTest {
         cluster.run(100);
         sentinel.feed(m -> new Event.InfoArrived(m, replica, asMaster));
         cluster.run(100);
-        // Another sentinel has put it right, and closed all connections by that.
+        // Another sentinel has reconfigured the node, which closed all its connections.
         sentinel.feed(m -> new Event.LinkDown(m, replica, LinkId.Channel.COMMAND, "closed", false));
         sentinel.feed(m -> new Event.LinkUp(m, replica, LinkId.Channel.COMMAND));
         cluster.run(9000);
@@ -439,7 +439,7 @@ class TrapsTest {
         cluster.node(6379).crash();
         cluster.run(60_000);
         cluster.node(6381).crash();
-        cluster.node(6381).restart(false); // Which makes it forget since when it has been without its master.
+        cluster.node(6381).restart(false); // The restart resets its link-down time.
         assertTrue(cluster.node(6380).offset > cluster.node(6381).offset);
         cluster.world.sentinels.forEach(SimSentinel::resume);
         cluster.run(3000);
@@ -449,7 +449,7 @@ class TrapsTest {
     @Test
     void aSplitVoteIsTriedAgainAfterAShortRandomDelayAndEndsInOneFailover() {
         Cluster cluster = Cluster.of(3, 1, 1, 5000).start();
-        cluster.world.delayMinMs = 700; // More than the turns that keep candidates apart.
+        cluster.world.delayMinMs = 700; // Longer than the stagger between candidates.
         cluster.world.delayMaxMs = 700;
         cluster.run(3000);
         cluster.node(6379).crash();
@@ -470,7 +470,7 @@ class TrapsTest {
                 .count();
     }
 
-    // ------------------------------------------------------------------ a master that comes back empty
+    // ------------------------------------------------------------------ a master that restarts empty
 
     private static Cluster holdingData() {
         Cluster cluster = Cluster.of(3, 2, 1, 5000).start();
@@ -726,7 +726,7 @@ class TrapsTest {
 
     // ------------------------------------------------------------------ how long silence is
 
-    /** When that line was first said, in simulated milliseconds; an error when it never was. */
+    /** Returns the simulated time in milliseconds at which the line was first logged, and fails if it never was. */
     private static long when(Cluster cluster, String line) {
         return cluster.world
                 .transcript()
@@ -739,7 +739,7 @@ class TrapsTest {
 
     @Test
     void theNewMasterIsNotSuspectedBeforeItHasBeenAsked() {
-        // A down-after no longer than the PING period: the suspicion must not be over before the first PING is out.
+        // With down-after no longer than the PING period, the timeout must not expire before the first PING is sent.
         Cluster cluster = Cluster.of(1, 1, 1, 1000).start();
         cluster.node(6379).crash();
         cluster.run(3000);
@@ -771,7 +771,7 @@ class TrapsTest {
             cluster.node(6379).pause();
             cluster.run(2000);
             long suspectedMs = when(cluster, "+sdown master");
-            // The question that first remained without an answer may have been on its way.
+            // The first unanswered PING may have been in flight before the pause.
             assertTrue(suspectedMs - stopMs >= 990, "suspected after " + (suspectedMs - stopMs) + " ms");
             assertTrue(when(cluster, "+switch-master") - stopMs < 1400);
         }
@@ -779,7 +779,7 @@ class TrapsTest {
 
     @Test
     void aPauseOfTheSentinelIsNotTheSilenceOfTheMaster() {
-        // Each pause is shorter than what TILT is for, and longer than down-after.
+        // Each pause is below the TILT threshold, but longer than down-after.
         Cluster cluster = Cluster.of(1, 1, 1, 1000).start();
         for (int i = 0; i < 20; i++) {
             cluster.sentinel(1).pause();
@@ -813,7 +813,7 @@ class TrapsTest {
     @Test
     void theLeaderSaysTheSwitchWhenTheOthersDoAndNotWhenAllReplicasHaveMoved() {
         Cluster cluster = Cluster.of(3, 2, 1, 1000).start();
-        cluster.node(6381).pause(); // It will not come along for long.
+        cluster.node(6381).pause(); // This replica will not be reconfigured soon.
         cluster.node(6379).crash();
         cluster.run(1500);
         for (int sentinel = 1; sentinel <= 3; sentinel++) {
@@ -1004,7 +1004,7 @@ class TrapsTest {
         sentinel.feed(m -> new Event.HostMoved(m, replicaLink, replicaNamed));
         assertTrue(cluster.master(1).replicas().has(replicaNamed));
         assertEquals(2, cluster.master(1).replicas().size());
-        // Another sentinel still names the old address of the same name: that is no other configuration.
+        // Another sentinel still announces the old address of the same host name, which is not a new configuration.
         Address stale = new Address("redis.example", "10.9.9.7", 6379);
         long epoch = cluster.master(1).configEpoch();
         sentinel.feed(m -> new Event.HelloReceived(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Virtual time, the network between hosts, the bus between sentinels, and the transcript. */
 final class World {
 
-    /** Something that will happen. */
+    /** A scheduled action. */
     private record Due(long atMs, long order, Runnable what) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
@@ -18,10 +18,10 @@ final class World {
         }
     }
 
-    /** A message that TCP will repeat when the way is free again. */
+    /** A message that TCP will retransmit when the partition heals. */
     private record Held(int from, int to, Runnable what) {}
 
-    /** A message on the bus, as it lies in the map. */
+    /** A vote in the Hazelcast map. */
     private record Ballot(int sender, SimSentinel.Happening what) {}
 
     final SplittableRandom random;
@@ -29,15 +29,15 @@ final class World {
     final List<SimSentinel> sentinels = new ArrayList<>();
     final Invariants invariants = new Invariants(this);
 
-    /** How long a message takes at least and at most. */
+    /** The minimum and maximum delay of a message. */
     long delayMinMs = 1;
 
     long delayMaxMs = 3;
 
-    /** Share of messages that TCP has to repeat, or that the bus loses. */
+    /** The fraction of messages that TCP retransmits, or that the bus loses. */
     double loss;
 
-    /** Share of bus messages that come twice. */
+    /** The fraction of bus messages that are duplicated. */
     double duplication;
 
     private long nowMs;
@@ -78,7 +78,7 @@ final class World {
         return sentinel;
     }
 
-    /** To be called when all are added. */
+    /** Call this after adding all nodes and sentinels. */
     void connect() {
         blocked = new boolean[100 + sentinels.size()][100 + sentinels.size()];
         busBlocked = new boolean[sentinels.size()][sentinels.size()];
@@ -92,7 +92,7 @@ final class World {
         });
     }
 
-    /** Data that were not there before. */
+    /** Returns a new dataset identifier. */
     long newData() {
         return ++lastData;
     }
@@ -111,7 +111,6 @@ final class World {
         queue.add(new Due(nowMs + ms, order++, what));
     }
 
-    /** Runs until that moment. */
     void runTo(long ms) {
         while (true) {
             Due due = queue.peek();
@@ -144,7 +143,7 @@ final class World {
         blocked[from][to] = true;
     }
 
-    /** Every way between the one side and the others. */
+    /** Blocks all traffic between these hosts and the others. */
     void partition(List<Integer> side) {
         for (int a = 0; a < blocked.length; a++) {
             for (int b = 0; b < blocked.length; b++) {
@@ -171,10 +170,10 @@ final class World {
     }
 
     /**
-     * Brings a message over.
+     * Delivers a message after a random delay.
      *
-     * @param notBeforeMs arrival of the message before it on the same connection
-     * @return when it arrives, if it does
+     * @param notBeforeMs the arrival time of the previous message on the same connection
+     * @return the arrival time, if it is delivered
      */
     long send(int from, int to, long notBeforeMs, Runnable what) {
         if (blocked[from][to]) {
@@ -202,7 +201,7 @@ final class World {
         }
     }
 
-    /** The halves of the map are merged, and everybody sees every ballot again. */
+    /** Merges the halves of the Hazelcast map, so that every sentinel receives every vote again. */
     void mergeBus() {
         for (boolean[] row : busBlocked) {
             java.util.Arrays.fill(row, false);

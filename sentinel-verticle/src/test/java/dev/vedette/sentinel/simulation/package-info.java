@@ -1,10 +1,10 @@
 /**
- * A simulated world for the sentinel's decisions: data nodes with a simple model of replication, sentinels that run
- * {@link dev.vedette.sentinel.decide.Sentinel#step}, a network and a Hazelcast bus between them, and one virtual clock.
- * Everything random comes from one seed, so a run with the same seed is the same run.
+ * A deterministic simulation of the sentinel's decisions: data nodes with a simple model of replication, sentinels that
+ * run {@link dev.vedette.sentinel.decide.Sentinel#step}, a network, a Hazelcast bus and one virtual clock. All
+ * randomness comes from one seed.
  *
- * <p>Enters: a seed, or a scripted scenario. Leaves: a transcript, and an {@link java.lang.AssertionError} that names
- * the broken invariant and the seed. Single-threaded.
+ * <p>Input: a seed or a scripted scenario. Output: a transcript, and an {@link java.lang.AssertionError} that names the
+ * violated invariant and the seed. Single-threaded.
  */
 @NullMarked
 package dev.vedette.sentinel.simulation;

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Percentiles are the upper ends of Redis's cells, whatever came in which order. */
+/** Percentiles are the upper bounds of Redis's histogram buckets, regardless of the order of the samples. */
 class LatencyHistogramTest {
 
     private final LatencyHistogram histogram = new LatencyHistogram();

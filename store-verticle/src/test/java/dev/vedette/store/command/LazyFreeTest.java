@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What INFO lazyfreed_objects counts: what Redis would have left to a thread that frees memory. */
+/** INFO's lazyfreed_objects counts the objects that Redis would free in the background. */
 class LazyFreeTest {
 
     private final MemoryServer server = new MemoryServer();

@@ -15,13 +15,13 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands that clients send most leave no garbage behind: one of them, run again and again, allocates nothing. */
+/** The most common commands allocate nothing in a steady state. */
 class NoGarbageTest {
 
     private static final int RUNS = 20_000;
-    /** What the runtime itself may allocate meanwhile: half of the smallest object in each run would be twice that. */
+    /** Allows for the JVM's own allocations. One smallest object in every second run would be twice this limit. */
     private static final long BYTES_MAX = RUNS * 4L;
-    /** Only compiled code leaves no garbage, and a busy machine has little time for the compiler. */
+    /** Only JIT-compiled code is allocation-free, and compilation is slow on a busy machine. */
     private static final Duration COMPILED = Duration.ofSeconds(30);
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class NoGarbageTest {
         }
     }
 
-    /** Taking the changes is the owner's once-a-turn allocation and not what is measured. */
+    /** Taking the changes allocates once per event-loop iteration, which is not the subject here. */
     private static void discardChanges(MemoryServer server) {
         server.store.dataset.changes.close();
         server.store.dataset.changes.open(0);

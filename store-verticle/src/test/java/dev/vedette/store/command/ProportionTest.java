@@ -15,16 +15,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ten times as much takes about ten times as long, or no longer at all. Processor time is compared, and again until it is as
- * it should be: what is quadratic, or linear where it should be constant, never is. {@code make bench-proportion} looks for
- * more of the kind.
+ * Checks that commands scale linearly or take constant time, by comparing CPU time at sizes n and 10n. A comparison is
+ * retried until it passes, which a worse complexity never does. {@code bench/run proportion} covers more commands.
  */
 class ProportionTest {
 
     private static final int FACTOR = 10;
-    /** Between ten and a hundred. */
+    /** Between linear (10) and quadratic (100) growth. */
     private static final double LINEAR_MAX = 30;
-    /** Between one and ten. */
+    /** Between constant (1) and linear (10) growth. */
     private static final double CONSTANT_MAX = 3;
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -53,7 +52,7 @@ class ProportionTest {
         grows(CONSTANT_MAX, 20_000, n -> words("SADD s", n, "m%d"), n -> words("SORT s BY nosort LIMIT 0 10"));
     }
 
-    /** The words of a line, and {@code n} more with a number in each. */
+    /** Returns the line's tokens, followed by {@code n} numbered arguments. */
     private static String[] words(String line, int n, String each) {
         return Stream.concat(
                         Stream.of(line.split(" ")), IntStream.range(0, n).mapToObj(i -> each.replace("%d", "" + i)))
@@ -64,7 +63,7 @@ class ProportionTest {
         return words(line, 0, "");
     }
 
-    /** Checks how much longer a command takes on a server that was prepared with ten times as much. */
+    /** Asserts that the command takes at most {@code max} times as long when the data is ten times as large. */
     private static void grows(double max, int n, IntFunction<String[]> preparation, IntFunction<String[]> command) {
         Eventually.holds(PATIENCE, "the growth is at most " + max, () -> {
             double small = nanos(preparation.apply(n), command.apply(n));
@@ -73,7 +72,7 @@ class ProportionTest {
         });
     }
 
-    /** The least of some runs. */
+    /** Returns the minimum over several runs. */
     private static long nanos(String[] preparation, String[] command) {
         long least = Long.MAX_VALUE;
         for (int i = 0; i < 5; i++) {

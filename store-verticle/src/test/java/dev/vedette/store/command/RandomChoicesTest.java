@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The choices of SRANDMEMBER, ZRANDMEMBER and SPOP: right in number, different where they must be, and fair. */
+/**
+ * SRANDMEMBER, ZRANDMEMBER and SPOP return the right number of members, distinct where required, and uniformly
+ * distributed.
+ */
 class RandomChoicesTest {
 
     private final MemoryServer server = new MemoryServer();
     private final MemoryClient client = server.client();
 
-    /** The sizes lie on both sides of what each form and each way of choosing is for. */
+    /** The sizes cover both sides of the thresholds between encodings and between sampling strategies. */
     @ParameterizedTest
     @CsvSource({
         "SADD, SRANDMEMBER, 10, 1",
@@ -55,7 +58,7 @@ class RandomChoicesTest {
         assertFair(chosen, members, (double) rounds * Math.abs(count) / members);
     }
 
-    /** A set of some integers, in its packed form and as a table. */
+    /** Covers a set of integers as an intset and as a hash table. */
     @ParameterizedTest
     @CsvSource({"512", "0"})
     void spopTakesFairly(int intsetEntriesMax) {
@@ -95,7 +98,7 @@ class RandomChoicesTest {
             chiSquare += (times - expected) * (times - expected) / expected;
         }
         assertEquals(Math.round(expected * members), total, "nothing but members");
-        // With d degrees of freedom the mean is d and the deviation sqrt(2 d); beyond ten of them is no accident.
+        // With d degrees of freedom, the mean is d and the standard deviation sqrt(2d). The limit is ten of those.
         int freedom = members - 1;
         assertTrue(chiSquare < freedom + 10 * Math.sqrt(2.0 * freedom), "chi-square " + chiSquare);
     }

@@ -1,4 +1,4 @@
-/** Tests of what holds for all commands. */
+/** Tests of properties that all commands share. */
 @NullMarked
 package dev.vedette.store.command;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real redis-server reads the same values from the same file. */
 class ConfigRedisIT {
 
-    /** Directives that take any text and do nothing with it in a server that stands alone. */
+    /** Directives that accept any string and have no effect on a standalone server. */
     private static final List<String> TEXTS = List.of("masterauth", "masteruser");
 
     @TempDir
@@ -52,7 +52,7 @@ class ConfigRedisIT {
                     folder, "--include", folder.resolve("typed.conf").toString())) {
                 assertEquals(values(redis), values(ours), "seed " + seed);
             }
-            // And it reads what CONFIG REWRITE makes of them.
+            // Redis must also read the output of CONFIG REWRITE.
             ConfigRewriter.rewrite(ours, List.of());
             Path rewritten = folder.resolve("rewritten.conf");
             Files.write(
@@ -67,7 +67,7 @@ class ConfigRedisIT {
         }
     }
 
-    /** A value of any bytes but zero, in one of the ways in which it can be written. */
+    /** Returns a random value without NUL bytes, in a random quoting style. */
     private static String spelled(Random random) {
         String value = random.ints(1 + random.nextInt(12), 1, 256)
                 .mapToObj(b -> String.valueOf((char) b))

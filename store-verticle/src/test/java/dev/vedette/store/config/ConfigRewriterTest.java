@@ -72,7 +72,7 @@ class ConfigRewriterTest {
         }
     }
 
-    /** Rewrites a file that includes another one, and reads what a restart would. */
+    /** Rewrites a file that includes another one, and parses it as a restart would. */
     private static ServerConfig restarted(Path directory, ServerConfig config) throws Exception {
         ConfigRewriter.rewrite(config, NO_USERS);
         return ServerConfig.parse(directory.resolve("redis.conf"), "", directory, false);
@@ -91,7 +91,7 @@ class ConfigRewriterTest {
         for (String directive : List.of("requirepass", "maxmemory", "replicaof", "save 5")) {
             assertFalse(text.contains(directive), text);
         }
-        // An edit of the included file still counts.
+        // An edit of the included file still takes effect.
         Files.writeString(included, Files.readString(included).replace("secret", "fresh"));
         assertEquals("fresh", ServerConfig.parse(file, "", directory, false).getString("requirepass"));
     }

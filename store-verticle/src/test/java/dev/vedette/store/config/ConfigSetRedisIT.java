@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * CONFIG SET beside a real redis-server: for every directive that both know, values within and beyond its bounds, in units and
- * without, of one word and of several. Both must take or refuse the same, with the same words, and show the same afterwards.
+ * Compares CONFIG SET with a real redis-server. Every shared directive gets values within and beyond its bounds, with
+ * and without units, and of one or several tokens. Both servers must accept or reject the same values, with the same
+ * error, and return the same value afterwards.
  */
 class ConfigSetRedisIT {
 
@@ -140,7 +141,9 @@ class ConfigSetRedisIT {
             "{none}",
             "192.0.2.7");
 
-    /** Taken values would close the connection, or make the server listen elsewhere: these only get what is refused. */
+    /**
+     * These get only invalid values, because a valid one would close the connection or change the listening address.
+     */
     private static final Map<String, List<String>> REFUSED_ONLY = Map.of(
             "port", List.of("", "abc", "-1", "65536", "1k"),
             "tls-port", List.of("", "abc", "-1", "65536"),
@@ -148,7 +151,7 @@ class ConfigSetRedisIT {
             "maxclients", List.of("", "abc", "0", "-1", "4294967296", "1k"),
             "bind", List.of("1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17"));
 
-    /** What is meant to differ, by directive, or by directive and value. */
+    /** The intended differences, by directive, or by directive and value. */
     private static final Map<String, String> DIFFERENT = Map.of(
             "activedefrag", "taken as by a redis-server with jemalloc, which Debian's is not; it has nothing to do",
             "appendonly", "there is no append-only file",

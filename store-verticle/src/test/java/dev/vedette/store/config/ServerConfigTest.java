@@ -47,7 +47,7 @@ class ServerConfigTest {
         }
     }
 
-    /** The resource is what a Redis 7.0.15 without a configuration file answers to CONFIG GET *; some directives are ours. */
+    /** The resource is the reply of an unconfigured Redis 7.0.15 to CONFIG GET *. Some directives are Vedette's own. */
     @Test
     void defaultsAreThoseOfRedis() throws IOException {
         Map<String, String> expected = new TreeMap<>();

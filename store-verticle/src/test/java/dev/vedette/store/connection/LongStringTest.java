@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A long string stands where the connection gathered it: what is written behind it or into it moves no other byte. */
+/** A large string keeps the connection's input array, and APPEND and SETRANGE do not copy it. */
 class LongStringTest {
 
     private static final byte[] KEY = {'s'};
@@ -57,7 +57,7 @@ class LongStringTest {
         assertEquals(true, copies < 20, copies + " copies while it grew to its double");
     }
 
-    /** Sends SET in pieces, as they come from a socket. */
+    /** Sends SET in pieces, as a socket delivers it. */
     private void set(int length) {
         byte[] value = new byte[length];
         Arrays.fill(value, (byte) 'x');

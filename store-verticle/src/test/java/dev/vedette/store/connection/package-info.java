@@ -1,4 +1,4 @@
-/** Tests of the connections to clients. */
+/** Tests of client connections. */
 @NullMarked
 package dev.vedette.store.connection;
 

@@ -15,10 +15,10 @@ import java.util.BitSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a keyspace at rest gives back, and when. The model tests show that content survives it. */
+/** Tests which memory an idle keyspace releases, and when. The model tests check that the data survives. */
 class CapacityTrimmingTest {
 
-    /** So many keys leave the table half full. */
+    /** This number of keys leaves the table half full. */
     private static final int KEYS = 1 << 16;
 
     private static final long MINUTE_NANOS = 60_000_000_000L;

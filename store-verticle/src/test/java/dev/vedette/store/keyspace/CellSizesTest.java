@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** Little is lost to rounding, within a cell and at the end of a page. */
+/** Internal fragmentation is small, both within a cell and at the end of a page. */
 class CellSizesTest {
 
     @Test

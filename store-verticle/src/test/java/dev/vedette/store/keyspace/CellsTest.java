@@ -20,7 +20,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
-/** No two cells ever share a byte, memory is used again for other sizes, and goes back when data do. */
+/** Cells never overlap. Freed memory is reused for other sizes, and returned to the OS when the data shrinks. */
 class CellsTest {
 
     private static final byte[] NO_KEY = {};
@@ -115,7 +115,7 @@ class CellsTest {
         int turns = 0;
         while (keyspace.defragment(System.nanoTime() + 200_000)) {
             turns++;
-            // What comes and goes meanwhile does no harm.
+            // Writes between the slices must be safe.
             String key = "key:" + random.nextInt(300_000);
             String value = "y".repeat(random.nextInt(200));
             set(database, key, value);
@@ -126,7 +126,7 @@ class CellsTest {
             assertTrue(turns < 1_000_000);
         }
         assertTrue(keyspace.freeCellBytes() < 9 << 20, () -> keyspace.freeCellBytes() + " bytes are still free");
-        // At rest it goes further, and comes to an end again.
+        // When idle, defragmentation frees more, and terminates again.
         for (int look = 0; look < 2; look++) {
             assertFalse(keyspace.defragment(System.nanoTime() + TimeUnit.MINUTES.toNanos(1)));
         }
@@ -142,7 +142,7 @@ class CellsTest {
         });
     }
 
-    /** A process has addresses for a few thousand ranges: as many clients may empty databases in a second. */
+    /** The address space holds only a few thousand ranges, and clients can flush that many databases in a second. */
     @Test
     void givesAddressesBackWithWhatWasEmptied() {
         long possible = reservable();
@@ -197,7 +197,7 @@ class CellsTest {
         for (int i = 0; i < 30_000; i++) {
             set(database, "key:" + i, "value" + i);
         }
-        // Too late: there are keys.
+        // Has no effect once there are keys.
         database.presize(1_000_000);
         assertEquals(30_000, database.size());
         int[] seen = new int[1];

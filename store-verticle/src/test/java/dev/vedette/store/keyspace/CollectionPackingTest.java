@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A keyspace that packs collections against one that keeps them as objects: no reader and no snapshot can tell them apart. */
+/** Compares a keyspace that packs collections with one that keeps objects. Reads and snapshots must be identical. */
 class CollectionPackingTest {
 
     private static final byte[] KEY = bytes("key");
@@ -76,7 +76,8 @@ class CollectionPackingTest {
     @CsvSource({"1, 3", "2, 12", "3, 40", "4, 200", "5, 1500"})
     void isIndistinguishableFromObjects(long seed, int keys) {
         Random random = new Random(seed);
-        // Apart, since how long a snapshot takes depends on the process's hash seed, and the commands must not.
+        // A separate generator, because a snapshot's duration depends on the process's hash seed, and the commands must
+        // not.
         Random pace = new Random(-seed);
         List<Cut> cuts = new ArrayList<>();
         int checkedCuts = 0;
@@ -172,7 +173,7 @@ class CollectionPackingTest {
         assertFalse(packed.defragment(System.nanoTime() + MINUTE_NANOS));
     }
 
-    /** One step of a command; answers what it saw. */
+    /** Runs one random operation, and returns its result. */
     private static String operate(Keyspace keyspace, Random random, int keys) {
         Database one = keyspace.database(random.nextInt(2));
         byte[] key = key(random, keys);
@@ -203,7 +204,7 @@ class CollectionPackingTest {
         return Long.toString(one.size());
     }
 
-    /** Some keys leave little room in a cell, or none. */
+    /** Some keys nearly fill a cell, or do not fit in one. */
     private static byte[] key(Random random, int keys) {
         int number = random.nextInt(keys);
         return bytes("k".repeat(number % 20 == 11 ? 4500 + number % 200 : number % 7) + number);

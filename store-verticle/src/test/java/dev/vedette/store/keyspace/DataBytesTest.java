@@ -10,7 +10,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of a database are those of its entries, whatever was done to it. */
+/** A database's tracked size always equals the sum of its entries' sizes. */
 class DataBytesTest {
 
     private final Keyspace keyspace = Keyspace.of(2);
@@ -80,7 +80,7 @@ class DataBytesTest {
 
     private static long sum(Database database) {
         long[] sum = {0};
-        // What an object entry takes is kept in whole words.
+        // The size of an object entry is rounded down to 8 bytes.
         database.forEach(entry -> sum[0] += entry instanceof Entry
                 ? (Entries.memoryBytes(entry) - Segment.SLOT_BYTES) / 8 * 8 + Segment.SLOT_BYTES
                 : Entries.memoryBytes(entry));

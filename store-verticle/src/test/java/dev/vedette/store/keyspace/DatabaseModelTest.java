@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Everything that commands do to strings, at random, beside maps that say what comes out: times, defragmentation, databases that
- * are emptied, exchanged and replaced, and several snapshots at once.
+ * Compares random string operations with a model of maps. Covers expiry, defragmentation, flushed, swapped and replaced
+ * databases, and concurrent snapshots.
  */
 class DatabaseModelTest {
 
@@ -51,7 +51,7 @@ class DatabaseModelTest {
 
     private record Shown(int database, HeldEntries entries) {}
 
-    /** A snapshot, what it has to show, and what it has shown: read some time later, as by another thread. */
+    /** A snapshot with its expected and actual contents. Its entries are read late, as by another thread. */
     private final class Cut implements SegmentVisitor {
         final List<Map<String, Text>> expected = new ArrayList<>();
         final List<Map<String, Text>> read = new ArrayList<>();
@@ -88,7 +88,7 @@ class DatabaseModelTest {
             shown.entries.release();
         }
 
-        /** Goes on; true when that was all. */
+        /** Continues the snapshot, and returns true when it is complete. */
         boolean goOn() {
             walked = walked || snapshot.walk(System.nanoTime());
             for (int i = random.nextInt(4); i > 0 && !unread.isEmpty(); i--) {
@@ -107,7 +107,7 @@ class DatabaseModelTest {
         }
     }
 
-    /** Compares, but for those whose time has come, which may or may not be there. */
+    /** Compares the maps, ignoring expired keys, which may or may not be present. */
     private static void assertSame(Map<String, Text> expected, Map<String, Text> present, long nowMillis) {
         expected.values().removeIf(text -> text.expireAt >= 0 && text.expireAt <= nowMillis);
         present.values().removeIf(text -> text.expireAt >= 0 && text.expireAt <= nowMillis);
@@ -129,12 +129,12 @@ class DatabaseModelTest {
         return new Text(latin(copy), Entries.expireAt(entry), raw);
     }
 
-    /** Short strings that were changed in place say so; of long ones nobody can tell. */
+    /** Only a short string's encoding shows that it was modified in place. */
     private static Text text(String text, long expireAt, boolean raw) {
         return new Text(text, expireAt, raw && text.length() <= 20);
     }
 
-    // ------------------------------------------------------------------ what there is
+    // ------------------------------------------------------------------ test data
 
     private String key() {
         int number = random.nextInt(keys);
@@ -302,7 +302,7 @@ class DatabaseModelTest {
                 keyspace.adopt(loaded);
             }
             default -> {
-                // As often as not nothing.
+                // Often no operation.
             }
         }
     }
@@ -330,13 +330,13 @@ class DatabaseModelTest {
             });
             assertEquals(bytes[1], database.ttlCount());
             assertEquals(present.size(), database.size());
-            // Objects are counted in words.
+            // Object sizes are rounded to 8 bytes.
             assertTrue(Math.abs(bytes[0] - database.dataBytes()) <= 8L * present.size());
             assertSame(model.get(i), present, keyspace.nowMillis());
         }
     }
 
-    /** Few keys meet often; many make the table split, and leave room to defragment. */
+    /** Few keys are reused often. Many keys split the table, and leave cells to defragment. */
     @ParameterizedTest
     @CsvSource({"1, 60, 60000", "2, 60, 60000", "3, 3000, 60000", "4, 40000, 150000", "5, 40000, 150000"})
     void isWhatAMapWouldBe(long seed, int keyCount, int steps) {
@@ -391,7 +391,7 @@ class DatabaseModelTest {
         }
     }
 
-    /** Most keys go, so that there is something to defragment. */
+    /** Deletes most keys, so that there is something to defragment. */
     private void thinOut() {
         for (int i = 0; i < DATABASES; i++) {
             List<String> names = new ArrayList<>(model.get(i).keySet());

@@ -23,7 +23,7 @@ class DefragmentationTest {
 
     private final Keyspace keyspace = Keyspace.of(1);
     private final Database database = keyspace.database(0);
-    /** By key; -1 when it is not there. */
+    /** The value's length for each key, or -1 if the key does not exist. */
     private final int[] lengths = new int[KEYS];
 
     @AfterEach
@@ -76,7 +76,7 @@ class DefragmentationTest {
         }
     }
 
-    /** The second look finds the data unchanged; after it nothing is left to do. */
+    /** The second pass finds the data unchanged, and leaves nothing to do. */
     private void settle() {
         for (int look = 0; look < 2; look++) {
             assertFalse(keyspace.defragment(System.nanoTime() + MINUTE_NANOS));

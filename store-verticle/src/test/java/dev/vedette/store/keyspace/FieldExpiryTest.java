@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Fields of hashes whose time comes: what lookups show and the expiry cycle removes in each mode. */
+/** Tests the visibility of expired hash fields, and their removal by the expiry cycle, in each mode. */
 class FieldExpiryTest {
 
     private static final long START = 1_000_000;

@@ -26,12 +26,14 @@ class NativeMemoryTest {
         NativeMemory.ALL.set(ValueLayout.JAVA_LONG, last, 7);
         assertEquals(7, NativeMemory.ALL.get(ValueLayout.JAVA_LONG, last));
         assertEquals(0, NativeMemory.ALL.get(ValueLayout.JAVA_LONG, last + Long.BYTES), "never written to");
-        // Other threads of this JVM take some, too.
+        // Other threads of this JVM allocate too.
         assertTrue(promisedBytes() - before < 1L << 30);
         range.close(2 << 20);
     }
 
-    /** What counts against {@code ulimit -d}, and with vm.overcommit_memory=2 against the machine's memory. */
+    /**
+     * Returns VmData, which counts against {@code ulimit -d}, and against the commit limit with vm.overcommit_memory=2.
+     */
     private static long promisedBytes() throws IOException {
         for (String line : Files.readAllLines(STATUS)) {
             if (line.startsWith("VmData:")) {

@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A string with a TTL written over by one of the same length, again with a TTL: a cache at work. */
+/** Tests a typical cache write: a string with a TTL is overwritten by one of the same length, also with a TTL. */
 class OverwriteTest {
 
     private static final byte[] KEY = bytes("key");
@@ -109,7 +109,7 @@ class OverwriteTest {
         assertEquals(last, set("six", -1).cellId());
     }
 
-    /** Or a counter would take more and more memory while a slow replica is sent a snapshot. */
+    /** Otherwise a counter would use ever more memory while a snapshot is sent to a slow replica. */
     @Test
     void whatNoSnapshotHasSeenIsChangedWhereItIs() {
         byte[] other = bytes("other");
@@ -134,7 +134,7 @@ class OverwriteTest {
         snapshot.end();
     }
 
-    /** A mark that was moved along with an entry would be believed by the next snapshot. */
+    /** If the snapshot mark moved with the entry, the next snapshot would skip that entry. */
     @Test
     void whatWasMovedIsSeenByTheNextSnapshot() {
         KeyspaceSnapshot first = keyspace.beginSnapshot(new Shown());
@@ -174,7 +174,7 @@ class OverwriteTest {
         assertNull(database.checkInvariants());
     }
 
-    /** What a snapshot shows, to be read later. */
+    /** Collects a snapshot's entries, to be read later. */
     private static final class Shown implements SegmentVisitor {
         private final List<HeldEntries> visits = new ArrayList<>();
         private long finished;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Both forms of an entry, at all lengths around their limits. */
+/** Tests both layouts of an entry, at all lengths around their limits. */
 class PackedStringTest {
 
     private final Random random = new Random(1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
-/** A sample holds as many different entries as were asked for, if there are so many, and every entry has its turn. */
+/** A sample has the requested number of distinct entries, if that many exist, and every entry is eventually sampled. */
 class SampleTest {
 
     private static final long FAR = Long.MAX_VALUE / 2;
@@ -83,7 +83,7 @@ class SampleTest {
         EvictionPool pool = new EvictionPool();
         assertEquals("key:9", next(pool));
         remove("key:9");
-        // The pool remembers it as the best that is left, but it has been used since.
+        // This key is the pool's best remaining candidate, but has been accessed since.
         byte[] used = bytes("key:8");
         database.lookup(used, 0, used.length);
         assertEquals("key:7", next(pool));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** The spare room of a string that is appended to. */
+/** Tests the spare capacity of a string that is appended to. */
 class StringValueTest {
 
     private final StringValue string = new StringValue(new byte[8000]);

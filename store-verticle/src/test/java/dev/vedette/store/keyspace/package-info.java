@@ -1,4 +1,4 @@
-/** Tests of the table of keys. */
+/** Tests of the key table. */
 @NullMarked
 package dev.vedette.store.keyspace;
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * One transcript: its settings and its steps.
  *
  * @param servers the newer servers that behave this way, or empty for Redis 7.0
- * @param remarks the lines that are neither a step nor expected of one, by their numbers
+ * @param remarks the lines that are neither a step nor its expected output, by line number
  */
 record Transcript(
         Path file,
@@ -35,7 +35,7 @@ record Transcript(
         List<Step> steps,
         SortedMap<Integer, String> remarks) {
 
-    /** {@code -Dvedette.transcripts.record=true} writes what is answered into the files instead of comparing it. */
+    /** {@code -Dvedette.transcripts.record=true} writes the replies into the files instead of comparing them. */
     private static final boolean RECORDING = Boolean.getBoolean("vedette.transcripts.record");
 
     private static final Path SOURCES = Path.of("src", "test", "resources", "transcripts");
@@ -44,10 +44,9 @@ record Transcript(
     private static final List<String> NO_REPLY = List.of("(waits)");
     private static final Pattern ARRIVED = Pattern.compile("((?:[a-z][a-z0-9]*)?)<");
 
-    /** A line that does something, with the lines that are expected of it. */
+    /** An action and its expected output. */
     record Step(
             int line, String text, Kind kind, String client, List<byte[]> words, long millis, List<String> expected) {
-        /** What the step does. */
         enum Kind {
             COMMAND,
             COMMAND_SORTED,
@@ -62,22 +61,22 @@ record Transcript(
         }
     }
 
-    /** What a transcript is played to. */
+    /** The server that a transcript runs against. */
     interface Stage {
         /**
-         * Sends a command as that client; its reply, or nothing when there is none for now.
+         * Sends a command as the named client, and returns the reply if there is one yet.
          *
-         * @param waits whether that is to be so
+         * @param waits whether the command is expected to block
          */
         Optional<Reply> command(String client, List<byte[]> words, boolean waits) throws Exception;
 
-        /** The next message or late reply that comes to that client; nothing if {@code waits} is right. */
+        /** Returns the client's next message or deferred reply. With {@code waits}, none is expected. */
         Optional<Reply> arrived(String client, boolean waits) throws Exception;
 
-        /** Lets time pass. */
+        /** Advances the clock. */
         void pass(long millis) throws Exception;
 
-        /** The change stream's lines since the last call; nothing where it cannot be seen. */
+        /** Returns the change stream's lines since the last call, or empty if this server does not expose them. */
         Optional<List<String>> changes();
     }
 
@@ -148,7 +147,7 @@ record Transcript(
         return new Transcript(file, configuration, resp3, memoryOnly, servers, steps, remarks);
     }
 
-    /** Plays it; fails at the first step that goes otherwise, or records them all. */
+    /** Plays the transcript and fails at the first mismatch, or records all replies. */
     void play(Stage stage) throws Exception {
         if (RECORDING) {
             Files.write(SOURCES.resolve(name(file)), record(stage));
@@ -174,7 +173,7 @@ record Transcript(
         }
     }
 
-    /** The lines of the file, with what comes now as what is expected. */
+    /** Returns the file's lines, with the actual replies as the expected ones. */
     private List<String> record(Stage stage) throws Exception {
         List<String> lines = new ArrayList<>();
         SortedMap<Integer, String> left = new TreeMap<>(remarks);
@@ -218,7 +217,7 @@ record Transcript(
         return file.getFileName() + ":" + step.line;
     }
 
-    /** The family's folder and the file's own name. */
+    /** Returns the command family's directory and the file name. */
     static String name(Path file) {
         return file.subpath(file.getNameCount() - 2, file.getNameCount()).toString();
     }

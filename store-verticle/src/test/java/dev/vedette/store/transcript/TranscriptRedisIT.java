@@ -27,7 +27,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plays every transcript to a real redis-server: what they expect of us is what Redis does. */
+/** Plays every transcript to a real redis-server, which verifies the expectations. */
 class TranscriptRedisIT {
 
     @TempDir
@@ -130,7 +130,7 @@ class TranscriptRedisIT {
                     }
                     talk.decoder.feed(Buffer.buffer(Arrays.copyOf(chunk, got)));
                 } catch (SocketTimeoutException | SocketException noneOrClosed) {
-                    // A server that closes answers what comes late by a reset.
+                    // A server that has closed the connection resets it on late input.
                     return Optional.empty();
                 }
             }
@@ -143,7 +143,7 @@ class TranscriptRedisIT {
 
         @Override
         public void pass(long millis) throws Exception {
-            // The real server has no other clock than the real one.
+            // A real server has no virtual clock.
             Thread.sleep(millis);
         }
 

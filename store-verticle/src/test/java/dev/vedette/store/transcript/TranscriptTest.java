@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Plays every transcript to a store in memory. */
+/** Plays every transcript to an in-memory store. */
 class TranscriptTest {
 
     @TestFactory

@@ -21,7 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is said of a master (6379), its replica (6380) and their sentinel (26379), which are well but for one thing. */
+/**
+ * Tests the conditions of a master (6379), its replica (6380) and their sentinel (26379), with one fault in each case.
+ */
 class ConditionsTest {
 
     private static final String MASTER = "127.0.0.1:6379";

@@ -62,7 +62,7 @@ class RecorderIT {
         return recorder;
     }
 
-    /** Lets seconds pass in which a master reports these fields; with null it is silent. */
+    /** Advances the clock while a master reports these fields, or is unresponsive if they are null. */
     private void pass(Recorder recorder, int seconds, @Nullable String fields) {
         for (int i = 0; i < seconds; i++) {
             nowMillis += 1000;

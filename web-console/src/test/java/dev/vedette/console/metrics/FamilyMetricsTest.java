@@ -45,7 +45,7 @@ class FamilyMetricsTest {
     @Test
     void namesEachNodeAndSaysNothingOldOfASilentOne() {
         reports("10.0.0.1:6379", "# Replication\r\nrole:master\r\nused_memory:5\r\n");
-        nowMillis += 10_000; // Until then it might still answer when it is asked.
+        nowMillis += 10_000; // Until then it might still reply to a poll.
         reports("10.0.0.2:6379", "# Replication\r\nrole:master\r\nused_memory:6\r\n");
 
         PrometheusText metrics = scrape();
@@ -74,7 +74,7 @@ class FamilyMetricsTest {
         assertEquals(0, metrics.value("vedette_failovers_total", "outcome", "aborted"));
     }
 
-    /** The console remembers them, but a counter that begins with them would look as if they had just happened. */
+    /** The console restores them, but a counter that included them would make them look new. */
     @Test
     void doesNotCountFailoversOfAnEarlierRun() {
         cluster.restore(List.of(new FailoverRecord(

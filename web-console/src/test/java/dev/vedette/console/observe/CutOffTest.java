@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three hosts, the console on the third, whose cable is pulled: what the console says at each moment. Each node reports
- * once a second at a moment of its own; after the cut some are heard on the event bus sooner than others, and who is not
- * is asked, which takes two seconds to fail.
+ * Tests the console's status at each moment after its host, one of three, is partitioned. Each node reports once a
+ * second, with its own phase. After the partition, some nodes return on the event bus sooner than others. The console
+ * polls the rest, which takes two seconds to fail.
  */
 class CutOffTest {
 
@@ -65,7 +65,7 @@ class CutOffTest {
         sentinel(host, via);
     }
 
-    /** Lets time pass, in steps of 100 ms. */
+    /** Advances the clock in steps of 100 ms. */
     private void pass(long millis, boolean plugged, Map<String, Integer> phases, Set<String> onBus) {
         for (long end = nowMillis + millis; nowMillis < end; nowMillis += 100) {
             phases.forEach((host, phase) -> {
@@ -131,7 +131,7 @@ class CutOffTest {
         assertEquals(Set.of(), titles, "seed " + seed);
     }
 
-    /** While the console was cut off, the others replaced the master, which has not heard of it either. */
+    /** During the console's partition, the master was replaced and has not learned of it either. */
     @Test
     void ofTwoMastersItBelievesTheOneThatTheSentinelsName() {
         Map<String, Integer> phases = Map.of(MASTER, 1, REPLICA, 4, OWN, 7);

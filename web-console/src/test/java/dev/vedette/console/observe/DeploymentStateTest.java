@@ -23,7 +23,7 @@ class DeploymentStateTest {
         return Headline.of(state.view(nowMillis));
     }
 
-    /** Asks every node of which nothing is heard on the bus, in vain. */
+    /** Fails the poll of every node that has stopped reporting on the event bus. */
     private void askInVain() {
         state.silentOnBus(nowMillis).forEach(address -> state.unreachable(address, "no answer", nowMillis));
     }
@@ -281,7 +281,7 @@ class DeploymentStateTest {
         assertEquals("Healthy", headline().title().text());
     }
 
-    /** The sentinels go on naming the old master until they have heard of the change. */
+    /** The sentinels keep reporting the old master until they learn of the change. */
     @Test
     void aPlannedChangeOfRolesMakesNoReplacedMaster() {
         family();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class SentinelPollerTest {
 
-    /** Who is on no roll is no longer asked, and would soon count as silent. */
+    /** A sentinel that is on no member list is no longer polled, and would soon count as unresponsive. */
     @Test
     void theSentinelThatIsAskedIsOnItsRoll() {
         DeploymentState state = new DeploymentState(3500, 0, host -> true);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Expectations are what redis-cli 7.0.15 printed for the same answers of a real server. */
+/** The expectations are the output of redis-cli 7.0.15 for the same replies. */
 class CliTextTest {
 
     private static String shown(String resp, String... command) {

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node, from its start until it is killed or exits. It has what a process would have to itself: threads,
- * an event loop and sockets. Not thread-safe.
+ * One run of a node, from its start until it is killed or exits. Like a process, it has its own threads, event loop and
+ * sockets. Not thread-safe.
  */
 final class NodeProcess {
 

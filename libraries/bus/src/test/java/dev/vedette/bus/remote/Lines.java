@@ -5,7 +5,7 @@ import java.util.ResourceBundle;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A log that is kept, each line with its level. */
+/** Records log lines with their levels. */
 final class Lines implements System.Logger {
 
     final List<String> lines = new CopyOnWriteArrayList<>();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which records of whom are fresh, without a bus. */
+/** Tests which messages are accepted as fresh, without an event bus. */
 class ReplayGuardTest {
 
     private static final String SENDER = "sender";

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several members and somebody without the secret on one event bus, as if each were a process of its own. */
+/** Several members and an unauthorized peer share one event bus, as if each were a separate process. */
 class SealedBusTest {
 
     private static final BallotCast BALLOT = new BallotCast("mymaster", 3, "voter", "leader");
@@ -53,7 +53,7 @@ class SealedBusTest {
     private final EventBus raw = vertx.eventBus();
     private final Lines log = new Lines();
 
-    /** What somebody on the network has recorded, by address. */
+    /** The messages that an eavesdropper has captured, by address. */
     private final Map<String, List<Object>> recorded = new ConcurrentHashMap<>();
 
     @BeforeEach

@@ -1,4 +1,4 @@
-/** Tests of sealed records. */
+/** Tests of message encryption and authentication. */
 @NullMarked
 package dev.vedette.bus.seal;
 

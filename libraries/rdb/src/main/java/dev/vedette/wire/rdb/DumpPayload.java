@@ -112,7 +112,9 @@ public final class DumpPayload {
         return payload.length < FOOTER_BYTES ? -1 : version(payload, payload.length - FOOTER_BYTES);
     }
 
-    /** Returns what a server needs to restore the payload, if Redis 7.0 cannot. Reads only the first and last 10 bytes. */
+    /**
+     * Returns the requirements for restoring the payload, if Redis 7.0 cannot. Reads only the first and last 10 bytes.
+     */
     @ApiStatus.Internal
     public static List<Requirement> requirements(byte[] payload) {
         List<Requirement> found = new ArrayList<>();

@@ -24,7 +24,7 @@ final class DumpBytes {
         return whole.toByteArray();
     }
 
-    /** So many bytes of a number, little endian. */
+    /** Returns the lowest {@code bytes} bytes of the value, in little-endian order. */
     static byte[] little(long value, int bytes) {
         byte[] all = ByteBuffer.allocate(8)
                 .order(ByteOrder.LITTLE_ENDIAN)
@@ -70,7 +70,7 @@ final class DumpBytes {
         return raw(type).string(key);
     }
 
-    /** The end with the right checksum. */
+    /** Appends the EOF opcode and a valid checksum, and returns the dump. */
     byte[] end() {
         raw(255);
         byte[] all = out.toByteArray();
@@ -85,7 +85,7 @@ final class DumpBytes {
         return out.toByteArray();
     }
 
-    /** Field, value, field, value; each value followed by that many unused bytes. */
+    /** Takes alternating fields and values. Each value is followed by {@code unused} free bytes. */
     static byte[] zipmap(int unused, String... fieldsAndValues) {
         DumpBytes map = new DumpBytes().raw(fieldsAndValues.length / 2);
         for (int i = 0; i < fieldsAndValues.length; i++) {

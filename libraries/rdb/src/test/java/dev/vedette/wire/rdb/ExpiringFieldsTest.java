@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Hashes of which fields expire, in the forms of Redis 7.4 and later and of Valkey 9. */
+/** Tests hashes with field TTLs, in the encodings of Redis 7.4 and later and of Valkey 9. */
 class ExpiringFieldsTest {
 
     private static final List<String> IN_FIXTURE = List.of(

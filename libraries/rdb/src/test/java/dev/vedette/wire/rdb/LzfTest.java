@@ -62,7 +62,7 @@ class LzfTest {
 
     @Property(tries = 2000)
     void garbageIsRefusedOrUnpacked(@ForAll @Size(max = 60) byte[] garbage, @ForAll @Size(max = 300) byte[] room) {
-        // No exception is the claim.
+        // The property is that this does not throw.
         Lzf.decompress(garbage, room);
     }
 

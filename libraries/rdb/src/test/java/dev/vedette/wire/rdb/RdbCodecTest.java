@@ -317,7 +317,7 @@ class RdbCodecTest {
 
     @Test
     void aDumpPayloadCannotBeEmpty() throws IOException {
-        // A list of no elements with a right checksum.
+        // An empty list with a valid checksum.
         byte[] payload = {1, 0, 9, 0, 0, 0, 0, 0, 0, 0, 0, 0};
         long crc = Crc64.update(0, payload, 0, 4);
         for (int i = 0; i < 8; i++) {
@@ -328,7 +328,7 @@ class RdbCodecTest {
         assertEquals(RdbFormatException.Kind.CORRUPT, failure.kind());
     }
 
-    /** Keys of every kind with whatever the seed says; lengths around the borders of the encodings are likely. */
+    /** Writes random keys of every type. Lengths near the limits of the encodings are likely. */
     private static void anything(RdbWriter writer, Random random) throws IOException {
         writer.header();
         for (int keys = random.nextInt(12); keys > 0; keys--) {

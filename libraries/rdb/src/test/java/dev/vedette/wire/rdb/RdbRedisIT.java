@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Both ways between this codec and a real redis-server: what it saves is read, what is written it loads. */
+/** Round trips between this codec and a real redis-server, in both directions. */
 class RdbRedisIT {
 
     @TempDir
@@ -193,7 +193,7 @@ class RdbRedisIT {
                 RealRedis reader = RealRedis.start(second, "--sanitize-dump-payload", "yes")) {
             fill(writer);
             writer.command("SELECT", "0");
-            // DUMP says nothing of an expiry.
+            // A DUMP payload has no expiry time.
             writer.command("PERSIST", "number:0");
             writer.command("PERSIST", "hash:5");
             for (Reply key : writer.command("KEYS", "*").elements()) {

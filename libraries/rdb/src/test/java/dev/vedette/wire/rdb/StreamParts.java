@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the parts of one stream as a reader tells them, to be written again: a writer wants to know how many there are. */
+/** Buffers the parts of one stream from a reader, because the writer needs their counts first. */
 abstract class StreamParts implements RdbVisitor {
 
     private interface Part {
@@ -74,7 +74,7 @@ abstract class StreamParts implements RdbVisitor {
         groups.getLast().consumers.getLast().owned.add(writer -> writer.streamOwned(millis, sequence));
     }
 
-    /** A stream begins: forgets the one before. */
+    /** Starts a new stream and discards the previous one. */
     final void beginStream() {
         blocks.clear();
         groups.clear();
@@ -85,7 +85,7 @@ abstract class StreamParts implements RdbVisitor {
         return blocks.size();
     }
 
-    /** Writes all that follows the begin call. */
+    /** Writes everything after the stream's begin call. */
     final void writeStream(RdbWriter writer) throws IOException {
         write(writer, blocks);
         writer.streamState(Objects.requireNonNull(state), groups.size());

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
-/** Writes with {@link RdbWriter} whatever a reader tells: a dump in the plain encodings with the same contents. */
+/** Copies a reader's callbacks to an {@link RdbWriter}, which produces the same contents in the plain encodings. */
 final class Transcriber extends StreamParts {
 
     private interface Begin {

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Writes down what a reader tells, one line per key or opcode, so that two dumps can be compared as text. Members of sets,
- * hashes and sorted sets are sorted, since their order means nothing.
+ * Records a reader's callbacks, one line per key or opcode, so that two dumps can be compared as text. Members of sets,
+ * hashes and sorted sets are sorted, because their order is undefined.
  */
 class Transcript implements RdbVisitor {
 

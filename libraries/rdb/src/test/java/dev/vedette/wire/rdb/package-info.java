@@ -1,4 +1,4 @@
-/** Tests of the dump format: against itself split, cut and damaged, against fixtures, and against a real redis-server. */
+/** Tests of the RDB codec: round trips with split, truncated and corrupt input, fixtures, and a real redis-server. */
 @NullMarked
 package dev.vedette.wire.rdb;
 

@@ -34,7 +34,7 @@ class TransferDecoderTest {
         }
     }
 
-    /** Feeds the pieces; returns what was left over. */
+    /** Feeds the pieces, and returns the unconsumed bytes. */
     private static String feed(TransferDecoder decoder, TransferDecoder.Sink sink, String... pieces) {
         StringBuilder rest = new StringBuilder();
         for (String piece : pieces) {
@@ -77,7 +77,7 @@ class TransferDecoderTest {
     @Property(tries = 500)
     void bytesThatLookLikeTheMarkAreKept(
             @ForAll @Size(max = 60) int[] body, @ForAll @IntRange(min = 1, max = 50) int piece) {
-        // A mark of few different characters, so that false beginnings abound.
+        // An EOF mark with few distinct characters, so that partial matches are frequent.
         String mark = "ababacabab" + "ababbbabab" + "cccababacc" + "dabababada";
         StringBuilder text = new StringBuilder();
         for (int b : body) {

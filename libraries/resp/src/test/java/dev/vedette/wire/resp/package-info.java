@@ -1,4 +1,4 @@
-/** Tests of RESP for everybody but the store: every split, every cut, every protocol error in Redis's words. */
+/** Tests of the RESP codecs outside the store, with split and truncated input and Redis's protocol errors. */
 @NullMarked
 package dev.vedette.wire.resp;
 

@@ -140,7 +140,7 @@ class PeerVerifierIT {
         assertClient(UP, "ca.crt", "");
         for (String extension : new String[] {"extendedKeyUsage=serverAuth", "nsCertType=server", "keyUsage=cRLSign"}) {
             openssl.issue("client", "ca", 2, extension);
-            // BoringSSL checks keyUsage itself, in its own words.
+            // BoringSSL checks keyUsage itself, with a different error message.
             assertClient(extension.startsWith("keyUsage") ? "server: " : "is not valid for client", "ca.crt", "");
         }
     }

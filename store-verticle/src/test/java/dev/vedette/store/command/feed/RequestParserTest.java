@@ -8,7 +8,7 @@ import dev.vedette.store.command.feed.RequestParser.Found;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What is held of commands that are not complete. */
+/** Tests the buffering of incomplete commands. */
 class RequestParserTest {
 
     private static final int PART_BYTES = 1 << 20;

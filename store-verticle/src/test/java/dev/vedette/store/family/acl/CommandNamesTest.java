@@ -15,12 +15,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Files of users and configurations name commands of Redis 7.0 to 8, whether this server has them or not. */
+/** ACL and configuration files may name any command of Redis 7.0 to 8, even one that this server lacks. */
 class CommandNamesTest {
 
     private static final Reply OK = new Reply.Simple("OK");
 
-    /** Every command and subcommand of Redis 7.0 to 8.10 and of the modules that come with it; without a sentinel's. */
+    /** Returns every command and subcommand of Redis 7.0 to 8.10 and its bundled modules, except Sentinel's. */
     private static List<String> names() throws IOException {
         try (InputStream file =
                 Objects.requireNonNull(CommandNamesTest.class.getResourceAsStream("redis-commands.txt"))) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The users' own file: read at the start and by ACL LOAD, all or nothing, and written by ACL SAVE. */
+/** The ACL file is loaded atomically at startup and by ACL LOAD, and written by ACL SAVE. */
 class UserFileTest {
 
     @TempDir

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class TrackingPrefixesTest {
 
-    /** To compare each with each would take many minutes. */
+    /** A pairwise comparison would take many minutes. */
     @Test
     void anOverlapIsFoundAtTheEndOfVeryManyPrefixes() {
         List<String> words = new ArrayList<>(List.of("CLIENT", "TRACKING", "ON", "BCAST"));

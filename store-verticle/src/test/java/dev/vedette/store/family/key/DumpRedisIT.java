@@ -16,7 +16,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one server dumps, the other restores, and back: each type in each form, and all data have the same digest. */
+/** Round trips of DUMP and RESTORE with a real redis-server. Every type and encoding must keep its digest. */
 class DumpRedisIT {
 
     @TempDir
@@ -92,7 +92,7 @@ class DumpRedisIT {
         }
     }
 
-    /** All that there is to see of a stream. */
+    /** Returns the command that shows a stream's complete state. */
     private static byte[][] all(byte[] key) {
         return new byte[][] {ascii("XINFO"), ascii("STREAM"), key, ascii("FULL"), ascii("COUNT"), ascii("0")};
     }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What RESTORE leaves to replicas; its payload is no text, so that this is no transcript. */
+/** Tests the propagation of RESTORE. Its payload is binary, so this cannot be a transcript. */
 class RestoreChangesTest {
 
     private final MemoryServer server = new MemoryServer();

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Expired keys that a walk comes across are removed one by one: replicas get no transaction. */
+/** Expired keys that a scan finds are deleted individually, so replicas get no transaction. */
 class ScanExpiryTest {
 
     @ParameterizedTest

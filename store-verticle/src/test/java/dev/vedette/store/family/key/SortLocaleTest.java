@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** SORT ALPHA in a locale: what is answered is in the order of its words, what is stored in that of bytes. */
+/** SORT ALPHA replies in the locale's order, but STORE uses byte order. */
 class SortLocaleTest {
 
     private final MemoryClient client = new MemoryServer("locale-collate de_DE.UTF-8").client();

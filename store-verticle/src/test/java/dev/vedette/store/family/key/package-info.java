@@ -1,4 +1,4 @@
-/** Tests of the commands that concern keys whatever they hold. */
+/** Tests of the generic key commands. */
 @NullMarked
 package dev.vedette.store.family.key;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real redis-server loads our dump file and has the same data then, and the other way round. */
+/** A real redis-server loads our dump and has the same data, and vice versa. */
 class DumpRedisIT {
 
     private static final int KEYS = 300;
@@ -73,7 +73,7 @@ class DumpRedisIT {
         }
     }
 
-    /** Values of every type, size and encoding, a third of them with a time to live. */
+    /** Writes values of every type, size and encoding, a third of them with a TTL. */
     private static void fill(Server server, Random random) throws Exception {
         long far = System.currentTimeMillis() + 10_000_000;
         for (int i = 0; i < KEYS; i++) {
@@ -90,7 +90,7 @@ class DumpRedisIT {
         }
     }
 
-    /** A stream with what was deleted from it, groups, and what is pending in them. */
+    /** Writes a stream with deleted entries, consumer groups and pending entries. */
     private static void fillStream(Server server, byte[] key, Random random) throws Exception {
         int count = new int[] {0, 1, 50, 400}[random.nextInt(4)];
         for (int n = 0; n < count; n++) {
@@ -170,7 +170,7 @@ class DumpRedisIT {
         return word;
     }
 
-    /** Everything that a client can see of the data, in one text. */
+    /** Returns all client-visible data as one string. */
     private static String seen(Server server) throws Exception {
         StringBuilder seen =
                 new StringBuilder(String.valueOf(ask(server, "DEBUG", "DIGEST").text()));
@@ -220,7 +220,7 @@ class DumpRedisIT {
             ask(server, "SAVE");
         }
         MemoryServer memory = new MemoryServer("dir " + theirs, "enable-debug-command local", "save \"\"");
-        // The virtual clock stands long before the times to live of the data.
+        // The virtual clock is far behind the keys' expiry times.
         Server server = new Memory(memory.client());
         ask(server, "DEBUG", "RELOAD", "NOSAVE");
         assertEquals(expected, seen(server));

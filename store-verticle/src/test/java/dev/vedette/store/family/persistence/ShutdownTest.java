@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server ends when its replicas have all it has, or the time is over, and its data is safe. */
+/** A server exits once its replicas have caught up or the timeout has expired, and its data is saved. */
 class ShutdownTest {
 
     @TempDir

@@ -1,4 +1,4 @@
-/** Saving and ending, on servers in memory. */
+/** Tests of saving and shutdown, on in-memory servers. */
 @NullMarked
 package dev.vedette.store.family.persistence;
 

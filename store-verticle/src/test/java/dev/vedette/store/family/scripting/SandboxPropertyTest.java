@@ -153,7 +153,7 @@ class SandboxPropertyTest {
         server.store.scripting.close();
     }
 
-    /** Finds the functions by walking the globals, so that a new one cannot be left out. */
+    /** Finds the functions by iterating over the globals, so that a new one cannot be left out. */
     static List<String> functions() {
         MemoryServer server = new MemoryServer();
         Reply names = Objects.requireNonNull(server.client().command("EVAL", """

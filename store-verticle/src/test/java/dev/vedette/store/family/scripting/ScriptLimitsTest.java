@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts that take the stack or the memory get an error, and the process goes on. */
+/** Scripts that exhaust the stack or the memory get an error, and the server keeps running. */
 class ScriptLimitsTest {
 
     private final MemoryServer server = new MemoryServer();

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The arguments that COMMAND DOCS tells of are as many as each command takes. */
+/** The arguments in COMMAND DOCS agree with each command's arity. */
 class CommandSyntaxTest {
 
-    /** Redis tells of more or fewer arguments than these need at least, and so is told here. */
+    /** For these commands, Redis's own documented arguments disagree with the arity, and ours follow Redis. */
     private static final Set<String> KNOWN = Set.of(
             "client|kill",
             "cluster|migrateslots", // Valkey's arity

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CommandTableRedisIT {
 
-    /** What is the same in COMMAND DOCS; the texts are our own. */
+    /** The fields of COMMAND DOCS that must be equal. The descriptions are our own. */
     private static final List<String> FACTS =
             List.of("since", "group", "doc_flags", "deprecated_since", "history", "arguments");
 

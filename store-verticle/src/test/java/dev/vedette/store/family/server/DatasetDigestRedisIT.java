@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Equal data has the same DEBUG DIGEST here and in a real redis-server, for every type in every form. */
+/** Equal data has the same DEBUG DIGEST as in a real redis-server, for every type and encoding. */
 class DatasetDigestRedisIT {
 
     @TempDir

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** INFO has the sections and fields of a real redis-server's, in the same order. */
 class InfoRedisIT {
 
-    /** Fields that are ours alone. */
+    /** Fields that only Vedette has. */
     private static final Set<String> OURS = Set.of(
             "server_name",
             "vedette_version",
@@ -66,7 +66,10 @@ class InfoRedisIT {
         }
     }
 
-    /** Names of fields and sections; the statistics of single commands left out, since each server ran others. */
+    /**
+     * Returns the names of fields and sections, without per-command statistics, because the servers ran different
+     * commands.
+     */
     private static String fields(Reply info, Set<String> newer) {
         return Objects.requireNonNull(info.text())
                 .lines()

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** What INFO takes for the resident part of the heap. Sizes are in megabytes. */
+/** Tests INFO's estimate of the resident part of the heap. Sizes are in megabytes. */
 class MemoryMetricsTest {
 
     private static long residentHeap(long used, long size, long resident, long outside) {

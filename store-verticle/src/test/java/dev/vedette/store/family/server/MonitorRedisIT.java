@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** MONITOR shows what a real redis-server shows: the same commands, quoted and redacted the same way. */
+/** MONITOR shows the same commands as a real redis-server, with the same quoting and redaction. */
 class MonitorRedisIT {
 
     private static final List<String> COMMANDS = List.of(
@@ -123,7 +123,7 @@ class MonitorRedisIT {
         }
     }
 
-    /** The database and what comes after the client's address. */
+    /** Removes the timestamp and the client's address. */
     private static String withoutTime(Reply reply) {
         String line = ((Reply.Simple) reply).value();
         return line.replaceFirst("^\\d+\\.\\d{6} \\[(\\d+) [^]]+]", "[$1]");

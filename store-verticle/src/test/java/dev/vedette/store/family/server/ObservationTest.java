@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is noted of slow commands and shown of memory. */
+/** Tests the reports on slow commands and on memory. */
 class ObservationTest {
 
     private final MemoryServer server = new MemoryServer("enable-debug-command local", "slowlog-log-slower-than 0");
@@ -81,7 +81,7 @@ class ObservationTest {
 
     @Test
     void delaysAreKeptBySecond() {
-        // Beyond what a busy machine can make of a real command.
+        // High enough that no real command reaches it on a busy machine.
         client.command("CONFIG", "SET", "latency-monitor-threshold", "100000");
         server.store.latency.add("command", 99_000, 1_000);
         server.store.latency.add("command", 150_000, 1_000);

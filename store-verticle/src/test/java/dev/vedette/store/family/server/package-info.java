@@ -1,4 +1,4 @@
-/** Tests of the commands that concern the server as a whole. */
+/** Tests of the server commands. */
 @NullMarked
 package dev.vedette.store.family.server;
 

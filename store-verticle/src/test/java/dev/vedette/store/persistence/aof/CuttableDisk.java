@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A disk in memory whose power can be cut: of what was not forced, some is lost, as a journaling file system may do. Of a file's
- * content the beginning stays; of the changes of names, the first ones do.
+ * An in-memory disk that simulates power loss. As on a journaling file system, a prefix of each file's unsynced content
+ * survives, and so does a prefix of the unsynced directory changes.
  */
 final class CuttableDisk implements AofDisk {
 
@@ -32,10 +32,10 @@ final class CuttableDisk implements AofDisk {
     private final Random random;
     private final Map<String, Content> files = new HashMap<>();
     private Map<String, Content> forcedNames = new HashMap<>();
-    /** What the names were after each change that is not forced. */
+    /** The directory's state after each change that is not fsynced. */
     private final List<Map<String, Content>> unforcedNames = new ArrayList<>();
 
-    /** So many of a hundred writes, and of a hundred requests to force, fail. */
+    /** The percentage of writes and fsyncs that fail. */
     int failing;
 
     private int generation;
@@ -44,7 +44,7 @@ final class CuttableDisk implements AofDisk {
         this.random = random;
     }
 
-    /** Nothing that was opened before can be used any more. */
+    /** Simulates a power loss, which invalidates all open files. */
     void cut() {
         generation++;
         int kept = random.nextInt(unforcedNames.size() + 1);
@@ -134,7 +134,7 @@ final class CuttableDisk implements AofDisk {
                 content.keep((int) bytes);
             }
 
-            // A disk that fails loses what it had not written, and does not say so a second time.
+            // A failed fsync loses the unwritten data, and the error is reported only once.
             @Override
             public void force() throws IOException {
                 assertPowered();

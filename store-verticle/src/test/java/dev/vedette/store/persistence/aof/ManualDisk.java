@@ -3,7 +3,7 @@ package dev.vedette.store.persistence.aof;
 import dev.vedette.store.state.disk.DiskProgress;
 import dev.vedette.store.state.disk.StreamMark;
 
-/** Reports the progress of an AOF under {@code appendfsync always} when a test says so. */
+/** Reports the progress of an AOF under {@code appendfsync always}, under the test's control. */
 public final class ManualDisk {
 
     private final DiskProgress progress;

@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Writes, rewrites, failing disks, power cuts and restarts at random, and a model that says what must be there afterwards. The
- * changes are the numbers from 1 on; a base holds the number of the last change that is in it.
+ * Runs random writes, rewrites, disk errors, power losses and restarts, and checks the surviving data against a model.
+ * The changes are numbered from 1, and a base file holds the number of its last change.
  */
 class PowerCutTest {
 
-    /** Files come and go by the thousand; each would be a line. */
+    /** Silenced, because each of thousands of files would log a line. */
     private static final java.util.logging.Logger LOG = java.util.logging.Logger.getLogger("power-cut");
 
     static {
@@ -56,7 +56,7 @@ class PowerCutTest {
         }
     }
 
-    /** One server's life, with all its crashes. */
+    /** One server's run, including its crashes and restarts. */
     private static final class Run implements AofWriter.Listener {
         private final Random random;
         private final CuttableDisk disk;
@@ -68,16 +68,16 @@ class PowerCutTest {
         private long changes;
         private long cuts;
         private AofHistory history = new AofHistory("start", false, List.of());
-        /** Changes that clients were told are safe. */
+        /** The changes that were acknowledged as durable. */
         private long acknowledged;
 
-        /** Changes that the system had taken, which is when clients hear of them with everysec. */
+        /** The changes in the page cache, which is when {@code everysec} acknowledges them. */
         private long written;
 
         /** The same at earlier instants. */
         private final NavigableMap<Long, Long> writtenAt = new TreeMap<>();
 
-        /** A change was lost to the disk: nothing is acknowledged until there is a new base. */
+        /** A disk error has lost a change, so nothing is acknowledged until there is a new base file. */
         private boolean needsBase;
 
         /** The last change in a base that is complete and not yet installed, or -1. */
@@ -85,7 +85,7 @@ class PowerCutTest {
 
         private boolean installing;
 
-        /** The last change before each new history of this life. */
+        /** The last change before each new replication history since the last restart. */
         private final NavigableSet<Long> promotions = new TreeSet<>();
 
         Run(int seed, Policy policy) {
@@ -107,7 +107,7 @@ class PowerCutTest {
             return fresh;
         }
 
-        /** The disk answers at once, or later. */
+        /** Runs the task now or in a later event-loop iteration, at random. */
         private void ask(Runnable question) {
             if (random.nextBoolean()) {
                 question.run();
@@ -163,7 +163,7 @@ class PowerCutTest {
             return new StreamMark(changes * CHANGE_BYTES, changes * CHANGE_BYTES);
         }
 
-        /** Whether there may be more to do at once. */
+        /** Runs one step of the writer and the pending tasks. Returns true if more work may be ready. */
         private boolean turn() {
             boolean more = thread.step() == 0;
             for (Runnable task = loop.poll(); task != null; task = loop.poll()) {
@@ -180,7 +180,7 @@ class PowerCutTest {
             }
         }
 
-        /** Time goes by, and the thread is not late. */
+        /** Advances the clock, with a writer thread that keeps up. */
         private void pass(int millis) {
             writtenAt.put(nowNanos, written);
             nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
@@ -196,7 +196,7 @@ class PowerCutTest {
             });
         }
 
-        /** Another thread has written the base; now it takes its place. */
+        /** Installs the base file that another thread has written. */
         private void finishBase() throws IOException {
             if (baseAt < 0) {
                 return;
@@ -228,7 +228,7 @@ class PowerCutTest {
             });
         }
 
-        // -------------------------------------------------------------- what the server is told
+        // -------------------------------------------------------------- the writer's callbacks
 
         @Override
         public void written(StreamMark end) {
@@ -278,7 +278,7 @@ class PowerCutTest {
                 byte[] bytes = disk.read(file);
                 int length = bytes.length;
                 while (i == last && length > 0 && bytes[length - 1] == 0) {
-                    length--; // what a disk leaves that has failed
+                    length--; // A failed disk leaves trailing zeros.
                 }
                 commandBytes = length - (long) length % CHANGE_BYTES;
                 assertTrue(i == last || commandBytes == bytes.length, "an increment before the last is cut short");

@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What is in a keyspace, as text that two keyspaces share exactly if they hold the same data. */
+/** Describes a keyspace as text. Two keyspaces have the same text exactly if they hold the same data. */
 final class Contents {
 
     private Contents() {}
 
-    /** Database and key to type, expiry and value. */
+    /** Returns the type, expiry and value for each database and key. */
     static Map<String, String> of(Keyspace keyspace) {
         Map<String, String> contents = new TreeMap<>();
         for (int i = 0; i < keyspace.databaseCount(); i++) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the check lets through can be loaded: the old data goes for it. */
+/** Every dump that passes the check must load, because the old data is dropped after the check. */
 class DumpCheckTest {
 
     private static final MemoryBounds UNBOUNDED = new MemoryBounds(Long.MAX_VALUE, Long.MAX_VALUE);
@@ -68,7 +68,7 @@ class DumpCheckTest {
         assertTrue(test.logged("RDB has duplicated key 'same' in DB 0"));
     }
 
-    /** A few keys of all kinds but long strings, whose damage would show nothing. */
+    /** Returns a dump with a few keys of each type, but no long strings, whose corruption would be undetectable. */
     private byte[] sample(long seed, String... configuration) throws Exception {
         Keyspace keyspace = Keyspace.of(16);
         keyspace.setNowMillis(test.nowMillis);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A master's dump makes room for itself, but not when it turns out to be damaged. */
+/** Loading a master's dump drops the old data first, unless the dump is corrupt. */
 class DumpLoaderTest {
 
     @TempDir
@@ -109,7 +109,7 @@ class DumpLoaderTest {
         assertLoaded();
     }
 
-    /** A file that comes as the test says. */
+    /** A file that arrives under the test's control. */
     private final class Arriving implements RdbSource {
         private final byte[] whole;
         private final Semaphore bytes = new Semaphore(0);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyspaceBuilderTest {
 
     private static final int KEYS = 50_000;
-    /** The table takes some 10 bytes for each key; its value's bytes are not on the heap. */
+    /** The table takes about 10 bytes per key, and the values are off-heap. */
     private static final long BYTES_PER_KEY_MAX = 32;
 
     @TempDir
@@ -58,7 +58,7 @@ class KeyspaceBuilderTest {
         return Arrays.copyOfRange(array, offset, offset + Entries.stringLength(entry));
     }
 
-    /** Half of them compressed in the dump. */
+    /** Half of the values are compressed in the dump. */
     private static byte[] dump(int keys) throws IOException {
         Random random = new Random(7);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -109,7 +109,7 @@ class KeyspaceBuilderTest {
                 byte[] key = bytes("key:" + i);
                 byte[] lent = Arrays.copyOf(values[i], values[i].length);
                 if (i % 2 == 0) {
-                    builder.string(key, lent, RdbMeta.NONE); // which keeps the arrays
+                    builder.string(key, lent, RdbMeta.NONE);
                 } else {
                     byte[] both = Arrays.copyOf(key, key.length + lent.length);
                     System.arraycopy(lent, 0, both, key.length, lent.length);

@@ -50,7 +50,6 @@ final class Mutations {
         return random.nextInt(4) == 0 ? keyspace.nowMillis() + 1_000_000 + random.nextInt(1_000_000) : -1;
     }
 
-    /** One change. */
     void change() {
         Database database = keyspace.database(random.nextInt(DATABASES));
         String kind = "silhzb".substring(random.nextInt(6)).substring(0, 1);
@@ -70,7 +69,7 @@ final class Mutations {
         keyspace.writeBack();
     }
 
-    /** Moves a key to another place, its value object with it. */
+    /** Renames a key, keeping its value object. */
     private void rename(Database from, byte[] key) {
         Object entry = from.lookupForWrite(key, 0, key.length);
         byte[] name = bytes((char) key[0] + String.valueOf(random.nextInt(keys)));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a file that came from the master takes the place of the server's own dump. */
+/** Tests when a dump from the master replaces the server's own. */
 class ReceivedDumpTest {
 
     @TempDir

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dump file is there whole, or as it was; and the state says so. */
+/** The dump file is either complete or unchanged, and the persistence state reports which. */
 class SavingTest {
 
     @TempDir

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Snapshots are the keyspace at the cut, whatever happens while they are taken. */
+/** A snapshot has the keyspace as of the snapshot point, despite concurrent changes. */
 class SnapshotTest {
 
     private static final String REPLID = "0123456789012345678901234567890123456789";
@@ -78,7 +78,7 @@ class SnapshotTest {
         return sent.stream().anyMatch(record -> record instanceof SnapshotDone done && done.snapshotId() == id);
     }
 
-    /** Waits for the end of that snapshot, which must be a good one. */
+    /** Waits for the snapshot to finish, and asserts that it succeeded. */
     private SnapshotDone done(long id) {
         test.until(() -> isDone(id));
         SnapshotDone done = sent.stream()
@@ -232,7 +232,7 @@ class SnapshotTest {
         assertFalse(snapshots.isActive());
     }
 
-    /** What Redis would call copy-on-write. */
+    /** The equivalent of Redis's copy-on-write size. */
     @Test
     void whatChangesLeaveForItIsCounted() {
         setAll(1);
@@ -242,7 +242,7 @@ class SnapshotTest {
         long left = keyspace.copyOnWriteBytes();
         assertTrue(left >= 100 * 1000 && left < 100 * 1300, () -> left + " bytes of strings left");
         for (int i = 0; i < 100; i++) {
-            setAll(3); // the snapshot has none of what goes now
+            setAll(3); // The snapshot holds none of the values that this replaces.
         }
         assertEquals(left, keyspace.copyOnWriteBytes());
         snapshots.credit(new SnapshotCredit(1, 1_000_000));
@@ -254,7 +254,7 @@ class SnapshotTest {
         assertEquals(0, state.lastLeftBytes);
     }
 
-    /** More than the writer gathers, and nothing to compress: a snapshot without credit cannot be through with it. */
+    /** Incompressible and larger than the writer's buffer, so a snapshot cannot finish without flow-control credit. */
     private void setAll(int seed) {
         byte[] bytes = new byte[1000];
         new Random(seed).nextBytes(bytes);

@@ -8,12 +8,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** An event loop that runs when a test says so, real workers, a clock that stands still, a log that remembers. */
+/** A manually driven event loop, real worker threads, a fixed clock and a recording log. */
 final class TestSnapshotEnvironment {
 
     private static final long PATIENCE_SECONDS = 60;
 
-    /** Has nothing to say against any function library. */
+    /** Accepts every function library. */
     static final DumpLoader.FunctionCheck ANY_FUNCTIONS = (sources, then) -> then.accept(null);
 
     private final LinkedBlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
@@ -55,7 +55,7 @@ final class TestSnapshotEnvironment {
         }
     }
 
-    /** Whether that was logged. */
+    /** Returns true if a log line contains the text. */
     boolean logged(String part) {
         synchronized (lines) {
             return lines.stream().anyMatch(line -> line.contains(part));
@@ -72,7 +72,7 @@ final class TestSnapshotEnvironment {
         return true;
     }
 
-    /** Runs tasks until that holds. */
+    /** Runs tasks until the condition holds. */
     void until(BooleanSupplier done) {
         try {
             while (!done.getAsBoolean()) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Dumps whose bytes are as they were written, and that a server with 16 databases cannot load all the same. */
+/** Dumps that are not corrupt in transit, but that a server with 16 databases still cannot load. */
 final class UnloadableDumps {
 
     private interface Content {
@@ -35,7 +35,7 @@ final class UnloadableDumps {
         return out.toByteArray();
     }
 
-    /** Raw bytes between a sound beginning and a sound end, without a checksum. */
+    /** Returns the raw bytes between a valid header and a valid end, without a checksum. */
     private static byte[] raw(String version, String middle) {
         return bytes("REDIS" + version + "\u00fe\u0000" + middle + "\u00ff" + "\u0000".repeat(8));
     }
@@ -44,7 +44,7 @@ final class UnloadableDumps {
         return dump(writer -> writer.function(bytes(source)));
     }
 
-    /** A set whose last member is the one of that number once more, if it is not negative. */
+    /** Returns a set whose last member duplicates member number {@code repeated}, unless that is negative. */
     static byte[] largeSet(int members, int repeated) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(bytes("REDIS0009\u00fe\u0000\u0002\u0001s\u0080"));
@@ -58,7 +58,7 @@ final class UnloadableDumps {
         return out.toByteArray();
     }
 
-    /** By what is wrong with them. */
+    /** Returns the dumps by their defect. */
     static Map<String, byte[]> all() throws IOException {
         Map<String, byte[]> dumps = new LinkedHashMap<>();
         dumps.put("a database too many", dump(writer -> {

@@ -1,4 +1,4 @@
-/** Snapshots and loads over keyspaces in memory, on an event loop that the tests turn. */
+/** Tests of snapshots and loads, on in-memory keyspaces and a manually driven event loop. */
 @NullMarked
 package dev.vedette.store.persistence.snapshot;
 

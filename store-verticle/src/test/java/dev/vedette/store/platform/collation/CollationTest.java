@@ -40,7 +40,9 @@ class CollationTest {
         return shuffled;
     }
 
-    /** The words are in the order in which SORT ALPHA of a redis-server 7.0.15 answers them, in de_DE.UTF-8 and in en_US.UTF-8. */
+    /**
+     * The file has the order of SORT ALPHA in redis-server 7.0.15, which is the same in de_DE.UTF-8 and en_US.UTF-8.
+     */
     @Test
     void aLocaleThatIsNotInstalledSortsAsRedisDoesWhereItIs() throws IOException {
         List<String> words;

@@ -1,4 +1,4 @@
-/** Tests of the order of words. */
+/** Tests of locale-dependent sorting. */
 @NullMarked
 package dev.vedette.store.platform.collation;
 

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.junit.jupiter.api.Test;
 
-/** When the heap is compacted. Sizes are in megabytes. */
+/** Tests when the heap is compacted. Sizes are in megabytes. */
 class CompactionPolicyTest {
 
     private final Deque<Runnable> asked = new ArrayDeque<>();
@@ -55,7 +55,7 @@ class CompactionPolicyTest {
         assertEquals(1, asked.size());
     }
 
-    /** Seconds of load until a compaction is asked for; the young generation is collected every third. */
+    /** Returns the seconds of load until a compaction is requested, with a young collection every third second. */
     private int secondsToCompaction(long used, long data) {
         int seconds = 0;
         for (; asked.isEmpty() && seconds < 1000; seconds++) {

@@ -1,4 +1,4 @@
-/** Tests of how the system's limits are read. */
+/** Tests of reading the OS's resource limits. */
 @NullMarked
 package dev.vedette.store.platform.machine;
 

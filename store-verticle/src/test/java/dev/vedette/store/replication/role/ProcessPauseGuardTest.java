@@ -14,7 +14,7 @@ import dev.vedette.store.MemoryServer;
 import dev.vedette.wire.resp.Reply;
 import org.junit.jupiter.api.Test;
 
-/** A master that stood still writes nothing before it knows that it still is one. */
+/** After a process pause, a master accepts no writes until it has confirmed its role. */
 class ProcessPauseGuardTest {
 
     private final MemoryServer server = new MemoryServer();

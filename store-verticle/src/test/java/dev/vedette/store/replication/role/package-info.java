@@ -1,4 +1,4 @@
-/** What the store knows and says of replication, on a server in memory that the tests tell what a replication verticle would. */
+/** Tests of the store's replication state, on an in-memory server. The tests play the replication verticle. */
 @NullMarked
 package dev.vedette.store.replication.role;
 

@@ -213,7 +213,7 @@ class DivergenceTest {
                 send(List.of("SELECT", random.nextInt(4) == 0 ? "1" : "0"));
             }
             if (random.nextInt(4) == 0) {
-                // A read deletes what has expired.
+                // A read deletes expired fields.
                 send(List.of("HGET", generator.key("hash"), generator.pick(List.of("a", "b", "1"))));
             }
             int form = random.nextInt(12);

@@ -93,7 +93,7 @@ final class TwoShards {
         map = outcome.map();
     }
 
-    /** Lets a millisecond pass, in which maps, proposals, requests and replies are delivered. */
+    /** Advances one millisecond, in which maps, proposals, requests and replies are delivered. */
     void turn() {
         for (MemoryServer server : List.of(source, target)) {
             if (informed.contains(server)) {
@@ -109,7 +109,7 @@ final class TwoShards {
         List.copyOf(links).forEach(Link::pump);
     }
 
-    /** Takes turns until the condition holds. Real time passes only for the snapshot's thread. */
+    /** Runs both servers until the condition holds. Real time passes only for the snapshot's thread. */
     void await(BooleanSupplier condition) {
         Eventually.equal("the condition", true, () -> {
             for (int i = 0; i < 20 && !condition.getAsBoolean(); i++) {

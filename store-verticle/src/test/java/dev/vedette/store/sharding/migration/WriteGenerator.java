@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Generates write commands from their declared syntax, so a new command or option is covered without further work. An argument
- * whose name has no values here fails the test. Few distinct keys and values, boundary numbers and random mistakes make commands
- * fail early, fail halfway or change nothing.
+ * Generates write commands from their declared syntax, so a new command or option is covered without further work. An
+ * argument whose name has no values here fails the test. Few distinct keys and values, boundary numbers and random
+ * invalid arguments make commands fail early, fail halfway or change nothing.
  */
 final class WriteGenerator {
 

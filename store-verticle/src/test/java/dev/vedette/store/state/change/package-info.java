@@ -1,4 +1,4 @@
-/** Tests of the change stream and what is known of replication. */
+/** Tests of the change stream and the replication state. */
 @NullMarked
 package dev.vedette.store.state.change;
 

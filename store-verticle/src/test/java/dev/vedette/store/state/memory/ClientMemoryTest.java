@@ -14,7 +14,7 @@ import dev.vedette.wire.resp.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What clients make the server hold, and who has to go when it is too much. */
+/** Tests the accounting of client memory, and which clients are evicted. */
 class ClientMemoryTest {
 
     private static final Reply OK = new Reply.Simple("OK");

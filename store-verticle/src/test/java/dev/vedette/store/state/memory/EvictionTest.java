@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which keys go when memory is short, and what those who look on see of it. */
+/** Tests which keys are evicted, and how an eviction is reported. */
 class EvictionTest {
 
     private static final Reply OK = new Reply.Simple("OK");
@@ -117,7 +117,7 @@ class EvictionTest {
             client.command("SET", "key:" + i, VALUE);
         }
         for (int i = 0; i < 50; i++) {
-            // The second use counts for certain when the first did not raise the counter above its start.
+            // Two reads, so that the LFU counter certainly exceeds its initial value.
             client.command("GET", "key:" + i);
             client.command("GET", "key:" + i);
         }
@@ -246,7 +246,7 @@ class EvictionTest {
         assertEquals(5_000_000, server.store.memory.usage.notCountedBytes());
     }
 
-    /** A look at ten of a hundred entries finds none of fifty once in a thousand times. */
+    /** With a sample of 10 from 100 keys, about one run in a thousand would miss all 50 candidates. */
     private void lookAtNearlyAll() {
         assertEquals(OK, client.command("CONFIG", "SET", "maxmemory-samples", "1000"));
     }

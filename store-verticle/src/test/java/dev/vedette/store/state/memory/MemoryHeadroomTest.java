@@ -12,7 +12,7 @@ import dev.vedette.wire.resp.Reply;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What is refused when the process has hardly any memory left, without any maxmemory. */
+/** Tests which commands are refused when the process is nearly out of memory, without maxmemory. */
 class MemoryHeadroomTest {
 
     private static final Reply OK = new Reply.Simple("OK");

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replies so long that they leave in parts. */
+/** Tests long replies, which are sent in parts. */
 class RepliesTest {
 
     private static final int LONG_BYTES = 3 * Replies.PART_BYTES;
 
-    /** Takes every part, or wants no more than so much of a reply. */
+    /** An outlet that accepts every part, or limits the size of a reply. */
     private static final class Taker implements Replies.Outlet {
         private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
         private final long bytesMax;
@@ -73,7 +73,7 @@ class RepliesTest {
         }
     }
 
-    /** An aggregate in an aggregate, both of unknown length at first, as SCAN's answer is. */
+    /** Writes nested aggregates whose lengths are unknown at first, as in SCAN's reply. */
     private static void writeOpened(Replies out, byte[] bytes, int count) {
         int outer = out.open();
         int inner = out.open();

@@ -19,7 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** A hash does what a {@code java.util.Map} does, in both forms and while it grows and shrinks. */
+/** A hash behaves like a {@code java.util.Map}, in both encodings and while it grows and shrinks. */
 class HashValueTest {
 
     private static byte[] bytes(String text) {
@@ -99,7 +99,7 @@ class HashValueTest {
         assertEquals(copyModel, content(copy));
     }
 
-    /** Fields that stay from the first step of a scan to its last are seen, whatever comes and goes meanwhile. */
+    /** A scan returns every field that exists from its start to its end, despite concurrent changes. */
     @Property(tries = 100)
     void scanMissesNothingThatStays(@ForAll long seed, @ForAll @IntRange(min = 1, max = 4000) int stay) {
         Random random = new Random(seed);
@@ -178,7 +178,7 @@ class HashValueTest {
                 double off = hits.getOrDefault("f" + i, 0) - 200.0;
                 chiSquare += off * off / 200;
             }
-            // Mean size - 1, standard deviation sqrt(2 size): seven of them are out of the question.
+            // The mean is size - 1 and the standard deviation sqrt(2 size). The limit is seven of those.
             double limit = size + 7 * Math.sqrt(2.0 * size);
             assertTrue(chiSquare < limit, "chi square " + chiSquare + " of " + size);
         }

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** HRANDFIELD's choices: right in number, from the hash, different where they must be, and fair. */
+/** HRANDFIELD returns the right number of the hash's fields, distinct where required, and uniformly distributed. */
 class RandomFieldsTest {
 
     private final MemoryClient client = new MemoryServer().client();
 
-    /** The sizes lie on both sides of what each form and each way of choosing is for. */
+    /** The sizes cover both sides of the thresholds between encodings and between sampling strategies. */
     @ParameterizedTest
     @CsvSource({"10, 1", "10, 3", "10, 8", "10, -7", "600, 20", "600, 400", "600, -100"})
     void choosesFairly(int fields, int count) {
@@ -45,7 +45,7 @@ class RandomFieldsTest {
             double off = chosen.getOrDefault(field, 0) - expected;
             chiSquare += off * off / expected;
         }
-        // With d degrees of freedom the mean is d and the deviation sqrt(2 d); beyond ten of them is no accident.
+        // With d degrees of freedom, the mean is d and the standard deviation sqrt(2d). The limit is ten of those.
         int freedom = fields - 1;
         assertTrue(chiSquare < freedom + 10 * Math.sqrt(2.0 * freedom), "chi-square " + chiSquare);
     }

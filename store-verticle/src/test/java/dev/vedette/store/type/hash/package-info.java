@@ -1,4 +1,4 @@
-/** Tests of hash commands that a transcript cannot hold, since they leave something to chance. */
+/** Tests of hash commands whose results are random, and so do not fit a transcript. */
 @NullMarked
 package dev.vedette.store.type.hash;
 

@@ -14,7 +14,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** A list does what a {@code java.util.List} does, whatever the sizes of its chunks and elements. */
+/** A list behaves like a {@code java.util.List}, for all sizes of chunks and elements. */
 class ListValueTest {
 
     private static byte[] bytes(String text) {

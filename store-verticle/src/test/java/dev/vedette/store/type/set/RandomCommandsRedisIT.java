@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Thousands of random commands on sets, sent to a real redis-server and to a store in memory. */
+/** Compares thousands of random set commands between a real redis-server and an in-memory store. */
 class RandomCommandsRedisIT {
 
     private static final int COMMANDS = 4000;

@@ -191,7 +191,7 @@ class SetValueTest {
             for (int count : counts.values()) {
                 chiSquared += (count - each) * (double) (count - each) / each;
             }
-            // Mean size-1, standard deviation sqrt(2*size): six of them never come by chance.
+            // The mean is size - 1 and the standard deviation sqrt(2 size). The limit is six of those.
             assertTrue(chiSquared < size + 6 * Math.sqrt(2.0 * size), "chi squared " + chiSquared + " of " + size);
         }
     }

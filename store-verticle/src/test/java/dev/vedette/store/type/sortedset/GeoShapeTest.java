@@ -12,10 +12,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import org.junit.jupiter.api.Test;
 
-/** Places as scores, and searches against a look at every place. */
+/** Tests geohash scores, and compares searches with a brute-force scan. */
 class GeoShapeTest {
 
-    /** On the eastern edge of the map scores have more bits than a double keeps, in Redis too. */
+    /** At the eastern edge of the map, scores exceed a double's precision, as in Redis. */
     @Property
     void aPlaceLiesInTheMiddleOfItsCell(
             @ForAll @DoubleRange(min = -180, max = 179.99) double longitude,
@@ -35,7 +35,7 @@ class GeoShapeTest {
         assertEquals(quarter * 2 / 180, GeoHash.distance(179.5, 0, -179.5, 0), 1);
     }
 
-    /** Away from the poles, where the cells become too narrow for large shapes, in Redis too. */
+    /** Avoids the poles, where the cells are too narrow for large shapes, as in Redis. */
     @Property(tries = 300)
     void findsEveryPlaceWithinOnce(@ForAll long seed) {
         Random random = new Random(seed);

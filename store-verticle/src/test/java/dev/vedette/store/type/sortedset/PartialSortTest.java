@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** That the few are the right ones, also of items laid out against the sort. For ties see RandomCommandsRedisIT. */
+/** The partial sort selects the right items, also for adversarial input. RandomCommandsRedisIT covers ties. */
 class PartialSortTest {
 
     private static final long SMALL_STACK_BYTES = 256 << 10;
@@ -57,8 +57,8 @@ class PartialSortTest {
     }
 
     /**
-     * Decides which item is how large only when it has to, and so that each pivot is one of the smallest: what McIlroy
-     * describes in "A Killer Adversary for Quicksort" (1999).
+     * Assigns values lazily, so that each pivot is among the smallest items. See McIlroy, "A Killer Adversary for
+     * Quicksort" (1999).
      */
     private static final class Adversary implements Comparator<Integer> {
         private final int[] decided;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Thousands of random commands on sorted sets and on maps, sent to a real redis-server and to a store in memory. */
+/** Compares thousands of random sorted-set and geo commands between a real redis-server and an in-memory store. */
 class RandomCommandsRedisIT {
 
     private static final int COMMANDS = 4000;
@@ -92,7 +92,7 @@ class RandomCommandsRedisIT {
             "GEORADIUS key longitude latitude distance km STORE key",
             "DEL key");
 
-    /** On a grid, so that many places are equally far away. */
+    /** On a grid, so that many points are equidistant. */
     private static final List<String> ON_A_GRID = List.of(
             "GEOADD grid1 step step place step step place step step place step step place step step place step step place",
             "GEOADD grid2 step step place step step place step step place",

@@ -173,7 +173,7 @@ class SortedSetValueTest {
                 assertTrue(member.startsWith("guest") || score == Integer.parseInt(member.substring(4)));
                 seen.add(member);
             });
-            // If they came without end, faster than they are shown, so would the scan be.
+            // Bounded, because the scan would never end if members were added faster than it returns them.
             for (int i = 0; i < 50 && moved < 3000; i++) {
                 put(set, "guest" + moved++, random.nextInt(), 0, 128);
             }
@@ -193,7 +193,7 @@ class SortedSetValueTest {
             found += set.prefetchElement(KeyHash.of(member, 0, member.length)) == member[member.length - 1] ? 1 : 0;
         }
         assertTrue(set.isWorthPrefetching());
-        // Now and then another member has the same tag.
+        // Occasionally another member has the same tag.
         assertTrue(found > Database.PREFETCH_SIZE_MIN * 0.9, found + " found");
     }
 

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Thousands of random commands on streams, sent to a real redis-server and to a store in memory. */
+/** Compares thousands of random stream commands between a real redis-server and an in-memory store. */
 class RandomCommandsRedisIT {
 
     private static final int COMMANDS = 6000;
 
-    /** The commands that Redis 7.0 and later versions answer alike; {@link RandomCommandsLive} adds the rest. */
+    /** The commands whose replies are the same in Redis 7.0 and later. {@link RandomCommandsLive} adds the rest. */
     static final List<String> COMMANDS_TO_CHOOSE = List.of(
             "XADD key rising field value",
             "XADD key rising field value",

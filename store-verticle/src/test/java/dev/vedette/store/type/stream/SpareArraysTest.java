@@ -10,7 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** An array is handed out once for each time that it was given, and only so many are kept. */
+/** Each returned array is reused at most once, and the pool is bounded. */
 class SpareArraysTest {
 
     private final SpareArrays spare = new SpareArrays();

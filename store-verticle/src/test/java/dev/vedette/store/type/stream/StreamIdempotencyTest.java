@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Covers what commands cannot show: isolation from snapshots, and freeing of expired records. */
+/** Covers behaviour that commands cannot show: isolation from snapshots, and freeing of expired records. */
 class StreamIdempotencyTest {
 
     private static byte[] bytes(String text) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams against a model: a sorted map of entries, and what copies that were made on the way must still show. */
+/** Compares streams with a sorted map of entries, and checks that earlier copies stay unchanged. */
 class StreamValueTest {
 
     private static final int STEPS = 4000;
@@ -84,7 +84,7 @@ class StreamValueTest {
         return words;
     }
 
-    /** What a stream showed at some moment, and must go on showing whatever happens to the stream it was copied from. */
+    /** A copy of a stream and its expected entries, which later changes to the original must not affect. */
     private record Copy(StreamValue stream, NavigableMap<StreamId, List<String>> model) {}
 
     @ParameterizedTest
@@ -124,7 +124,7 @@ class StreamValueTest {
                     if (random.nextInt(20) == 0) {
                         copies.add(new Copy(stream.copy(), new TreeMap<>(model)));
                     } else if (random.nextInt(50) == 0) {
-                        // As a snapshot does it: the copy goes on, the original stays.
+                        // As under a snapshot: writes continue on the copy, and the original stays unchanged.
                         StreamValue successor = stream.copy();
                         copies.add(new Copy(stream, new TreeMap<>(model)));
                         stream = successor;
@@ -210,7 +210,7 @@ class StreamValueTest {
             add(stream, new StreamId(i, 0), List.of("field", "value" + i), 100);
         }
         long full = stream.memoryBytes();
-        // About fifteen bytes each: the fields are named once for a block.
+        // About 15 bytes per entry, because a block stores the field names once.
         assertTrue(full > 120_000 && full < 220_000, () -> full + " bytes");
         assertEquals(9_990, stream.trimToLength(10, false, 0));
         assertTrue(stream.memoryBytes() < 10_000, () -> stream.memoryBytes() + " bytes");

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Bits against the same asked bit by bit. */
+/** Compares the bit operations with a naive bit-by-bit implementation. */
 class BitsTest {
 
     private static final int BYTES = 40;

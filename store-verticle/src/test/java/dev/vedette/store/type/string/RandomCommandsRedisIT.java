@@ -11,14 +11,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Thousands of random commands on strings, bitmaps, sketches and their keys, sent to a real redis-server and to a store
- * in memory.
+ * Compares thousands of random string, bitmap, HyperLogLog and key commands between a real redis-server and an
+ * in-memory store.
  */
 class RandomCommandsRedisIT {
 
     private static final int COMMANDS = 4000;
 
-    /** A word in capitals stays; another stands for a random argument of its kind, see {@link #argument}. */
+    /** Upper-case tokens are literal. The others are placeholders for {@link #argument}. */
     private static final List<String> COMMANDS_TO_CHOOSE = List.of(
             "GET key",
             "SET key value",

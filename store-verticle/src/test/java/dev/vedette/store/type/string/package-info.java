@@ -1,4 +1,4 @@
-/** Tests of the commands on strings, bitmaps and sketches. */
+/** Tests of the string, bitmap and HyperLogLog commands. */
 @NullMarked
 package dev.vedette.store.type.string;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import org.junit.jupiter.api.Test;
 
-/** Where a bucket reads ahead, and how it grows. {@link PackedTableTest} has the rest. */
+/** Tests a bucket's prefetching and growth. {@link PackedTableTest} covers the rest. */
 class BucketTest {
 
     private static final byte[] KEY = {'k'};

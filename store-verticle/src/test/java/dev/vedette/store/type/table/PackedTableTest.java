@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table against a map, with entries on both sides of the inline limit and copies that go their own ways. */
+/** Compares the table with a map, with entries on both sides of the inline limit and with copies that diverge. */
 class PackedTableTest {
 
     private record Pair(PackedTable table, Map<String, String> model) {}
@@ -31,7 +31,7 @@ class PackedTableTest {
             assertEquals(pair.model.containsKey(name), pair.table.contains(key, 1, name.length()));
             boolean growing = step / 15_000 % 2 == 0;
             if (random.nextInt(20) < (growing ? 16 : 1)) {
-                // Often of the length that it had, so that it is overwritten in place.
+                // Often the same length as before, so that the value is overwritten in place.
                 byte[] value = new byte[random.nextBoolean() ? valueBytes - 1 : random.nextInt(valueBytes)];
                 random.nextBytes(value);
                 assertEquals(
@@ -63,7 +63,7 @@ class PackedTableTest {
         }
     }
 
-    /** A large table has the most room just after its buckets have split. */
+    /** A large table has the most spare capacity just after its buckets have split. */
     @ParameterizedTest(name = "{0} members take at most {1} bytes each")
     @CsvSource({"20000, 21", "100000, 26", "150000, 35"})
     void takesFewBytesBesideItsMembers(int members, int bytesMax) {
