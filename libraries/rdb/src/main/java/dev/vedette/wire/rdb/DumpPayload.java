@@ -112,6 +112,13 @@ public final class DumpPayload {
         return payload.length < FOOTER_BYTES ? -1 : version(payload, payload.length - FOOTER_BYTES);
     }
 
+    /** Returns whether Redis 7.0 accepts a valid payload's footer. It rejects a newer version, and a checksum of zero. */
+    @ApiStatus.Internal
+    public static boolean isPortable(byte[] payload) {
+        return version(payload) <= RdbVersion.REDIS_7_0.number()
+                && (long) LONG_LE.get(payload, payload.length - Long.BYTES) != 0;
+    }
+
     /**
      * Returns the requirements for restoring the payload, if Redis 7.0 cannot. Reads only the first and last 10 bytes.
      */
@@ -157,11 +164,13 @@ public final class DumpPayload {
             throw new RdbFormatException(
                     RdbFormatException.Kind.VERSION, valueEnd, "Can't handle RDB format version " + version);
         }
-        if (!checked) {
+        long stored = (long) LONG_LE.get(payload, valueEnd + 2);
+        // As in an RDB file, zero means that the writer computed no checksum.
+        if (!checked || stored == 0) {
             return valueEnd;
         }
         long expected = Crc64.update(0, payload, 0, valueEnd + 2);
-        if ((long) LONG_LE.get(payload, valueEnd + 2) != expected) {
+        if (stored != expected) {
             throw new RdbFormatException(
                     RdbFormatException.Kind.CHECKSUM,
                     valueEnd + 2L,

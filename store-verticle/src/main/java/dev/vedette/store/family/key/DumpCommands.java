@@ -28,7 +28,6 @@ import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
-import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -188,7 +187,7 @@ public final class DumpCommands {
             restored.putAt(call, 1, expireAt);
             setAccessStats(call, options);
             call.modified(1, NotifyClass.GENERIC, "restore");
-            if (DumpPayload.version(payload) > RdbVersion.REDIS_7_0.number()) {
+            if (!DumpPayload.isPortable(payload)) {
                 propagatePortably(call, options, expireAt);
             } else if (ttl != 0 && !options.absolute) {
                 propagate(call, options, expireAt, payload);

@@ -25,7 +25,6 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormatException;
-import dev.vedette.wire.rdb.RdbVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -357,8 +356,8 @@ public final class FunctionCommands {
         try {
             scripting.libraries().restore(sources, policy);
             call.addChanges(1);
-            // Replicas reject a payload whose RDB version is newer than their own.
-            if (DumpPayload.version(call.bytes(2)) > RdbVersion.REDIS_7_0.number()) {
+            // Older replicas reject a newer RDB version and a missing checksum.
+            if (!DumpPayload.isPortable(call.bytes(2))) {
                 call.propagation()
                         .command(call.bytes(0), call.bytes(1), payload(sources), ByteText.bytes(policy.name()));
             }

@@ -310,4 +310,20 @@ class NewerDumpsTest {
         }
         assertTrue(rejected > 300 && rejected < 1400, "rejected " + rejected);
     }
+
+    @Test
+    void aPayloadWithoutAChecksumIsPropagatedWithOne() {
+        MemoryClient writer = server.client();
+        writer.command("FUNCTION", "LOAD", "#!lua name=a\nredis.register_function('f', function() end)");
+        writer.command("SET", "k", "v");
+        for (List<String> command : List.of(List.of("RESTORE", "k", "0"), List.of("FUNCTION", "RESTORE"))) {
+            Reply dumped = command.size() == 3 ? writer.command("DUMP", "k") : writer.command("FUNCTION", "DUMP");
+            String payload = String.valueOf(Objects.requireNonNull(dumped).byteText());
+            List<String> restore = new ArrayList<>(command);
+            restore.addAll(List.of(payload.substring(0, payload.length() - 8) + "\0".repeat(8), "REPLACE"));
+            server.takeChanges();
+            assertEquals(new Reply.Simple("OK"), writer.command(ByteText.bytes(restore)));
+            assertTrue(ByteText.of(server.takeChanges()).contains(payload), command::toString);
+        }
+    }
 }
