@@ -194,7 +194,8 @@ public final class ScriptCommands {
         if (call.failed()) {
             return;
         }
-        Script script = scripting.define(call, 1, false);
+        // Redis 6 and earlier can propagate EVALSHA for any script that they have propagated before.
+        Script script = scripting.define(call, 1, call.fromMaster());
         if (script != null) {
             scripting.eval(call, script, readOnly, keys);
         }

@@ -34,10 +34,7 @@ public final class StreamValue extends Value {
     /** The maximum total size of one entry's fields and values, and the hard limit on a block's size. */
     public static final long BYTES_MAX = 1L << 30;
 
-    /**
-     * Returned by {@link #lag} when deletions make the lag unknown. It is not -1, because ENTRIESREAD can make a lag
-     * negative.
-     */
+    /** Returned by {@link #lag} when deletions make the lag unknown. */
     public static final long UNKNOWN_LAG = Long.MIN_VALUE;
 
     private static final StreamBlock[] NONE = new StreamBlock[0];

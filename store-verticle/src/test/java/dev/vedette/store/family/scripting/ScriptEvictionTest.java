@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.resp.RespEncoder;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -41,5 +42,14 @@ class ScriptEvictionTest {
         assertEquals(19_502, server.store.stats.evictedScripts);
         long bytes = server.store.scripting.scriptBytes() + server.store.scripting.scriptMemoryBytes();
         assertTrue(bytes < 5_000_000, bytes + " bytes remain of 20 MB of scripts");
+    }
+
+    @Test
+    void aMastersScriptsAreNotEvicted() {
+        client.command("REPLICAOF", "127.0.0.1", "7000");
+        for (int i = 0; i < 600; i++) {
+            server.store.master.apply(RespEncoder.command("EVAL", "return " + i, "0"));
+        }
+        assertTrue(runsByName("return 0"));
     }
 }
