@@ -84,6 +84,24 @@ class CliIT {
     }
 
     @Test
+    void commandsAfterConnectNeverReachThePreviousServer() throws IOException {
+        Node first = servers.start(Maker.REDIS);
+        int second = servers.start(Maker.REDIS).port();
+        expect(
+                0,
+                "OK\nport\n" + second,
+                cli("-p", first.port(), "-e", "--no-auth-warning")
+                        .input("connect 127.0.0.1 " + second + "\nset k v\nconfig get port\n"));
+        expect(
+                1,
+                "cannot connect",
+                cli("-p", first.port()).input("connect 127.0.0.1 " + Ports.reserve() + "\nset k v\n"));
+        try (TestClient client = first.connect()) {
+            assertEquals("none", client.text("TYPE", "k"));
+        }
+    }
+
+    @Test
     void refusedCommandsLeaveTheConnectionUsable() throws IOException {
         int port = servers.start(Maker.REDIS, "user ann on >pw +@all ~* resetchannels")
                 .port();

@@ -64,6 +64,11 @@ public final class CliCommand implements Callable<Integer> {
             description = "Print bare values, one per line. Default: unless the output is a terminal")
     private @Nullable Boolean raw;
 
+    @Option(
+            names = {"-e", "--no-auth-warning"},
+            description = "Accepted for scripts that were written for redis-cli; no effect.")
+    private boolean[] unusedCompatibility = {};
+
     @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
     private boolean unusedHelp;
 
@@ -192,6 +197,10 @@ public final class CliCommand implements Callable<Integer> {
             System.out.println("Invalid argument(s)");
             return false;
         }
+        if (words.size() == 3 && words.getFirst().equalsIgnoreCase("connect")) {
+            session.connectTo(endpoint(words.get(1), words.get(2)));
+            return true;
+        }
         if (words.size() < 2 || !words.getFirst().matches("([+-]?\\d+)?")) {
             return words.isEmpty() || session.run(words);
         }
@@ -204,6 +213,15 @@ public final class CliCommand implements Callable<Integer> {
             succeeded &= session.run(words.subList(1, words.size()));
         }
         return succeeded;
+    }
+
+    private static ServerAddress endpoint(String host, String port) throws IOException {
+        try {
+            return ServerAddress.tcp(ByteText.decode(host), Integer.parseInt(port));
+        } catch (IllegalArgumentException invalid) {
+            throw new IOException(
+                    "cannot connect to " + ByteText.decode(host) + ": invalid port '" + port + "'", invalid);
+        }
     }
 
     private void report(Exception failure) {

@@ -37,6 +37,8 @@ final class CliSession {
     private final Options options;
     private String database;
     private @Nullable CliConnection connection;
+    /** The server that a {@code connect} line has selected instead of the options' target, or null. */
+    private @Nullable ServerAddress selected;
 
     /** The database that EXEC will leave selected, or null outside a transaction. */
     private @Nullable String databaseAfterExec;
@@ -58,7 +60,14 @@ final class CliSession {
         CliConnection current = connection;
         return current != null && (current.isOpen() || databaseAfterExec != null)
                 ? current
-                : use(target.connect(vertx));
+                : use(selected == null ? target.connect(vertx) : target.connect(vertx, selected));
+    }
+
+    /** Switches to another server. If that fails, later commands try it again and never reach the previous server. */
+    void connectTo(ServerAddress server) throws IOException {
+        disconnect();
+        selected = server;
+        connection();
     }
 
     private CliConnection use(CliConnection opened) throws IOException {
