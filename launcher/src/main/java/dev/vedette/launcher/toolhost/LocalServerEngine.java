@@ -6,7 +6,9 @@ import dev.vedette.config.Directives;
 import dev.vedette.launcher.config.CommandLine;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.load.TornWrite;
 import dev.vedette.store.persistence.aof.Manifest;
+import dev.vedette.store.persistence.aof.StoredFiles;
 import dev.vedette.store.persistence.snapshot.DumpConverter;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.tools.host.AofCommands;
@@ -97,6 +99,16 @@ public final class LocalServerEngine implements ServerEngine {
     @Override
     public AofCommands readAof(FileChannel file, long offset) {
         return new AofReader(file, offset);
+    }
+
+    @Override
+    public boolean startsWithRdb(Path aofFile) throws IOException {
+        return StoredFiles.isDump(aofFile);
+    }
+
+    @Override
+    public boolean endsInTornWrite(FileChannel aofFile, long offset) throws IOException {
+        return TornWrite.startsAt(aofFile, offset);
     }
 
     @Override

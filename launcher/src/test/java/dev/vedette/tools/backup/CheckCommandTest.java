@@ -38,7 +38,7 @@ class CheckCommandTest {
 
     @Test
     void damageIsReportedWithFileAndOffsetAndLeftAlone(@TempDir Path directory) throws Exception {
-        Map<String, String> before = contents(aof(directory, rdb(0), SET, TORN));
+        Map<String, String> before = contents(aof(directory, rdb(0), SET, SET + "junk\r\n" + SET));
         Run.check(directory).expect(1, increment(2) + ": damaged at offset " + SET.length(), "check --fix");
         assertEquals(before, contents(directory));
     }
@@ -153,6 +153,8 @@ class CheckCommandTest {
                 "REDIS0009\6\1k" + module + end,
                 "\37\213\10 gzip",
                 "some other file",
+                "# a configuration file\nport 1\n",
+                "* a list",
                 command("JSON.MERGE2", "k"))) {
             Path file = write(directory.resolve("backup"), content);
             for (Run run : List.of(
@@ -170,5 +172,42 @@ class CheckCommandTest {
         assertEquals("secret", CredentialOptions.secret(null, file));
         Files.writeString(file, "secret", StandardCharsets.UTF_16LE);
         assertThrows(ToolException.class, () -> CredentialOptions.secret(null, file));
+    }
+
+    @Test
+    void aTornTailIsAcceptedExactlyWhereTheServerDiscardsIt(@TempDir Path directory) throws Exception {
+        Path strict = write(directory.resolve("redis.conf"), "aof-load-truncated no\n");
+        String zeros = "\0".repeat(300_000);
+        String open = SET + command("MULTI") + SET;
+        for (String torn : List.of(TORN, TORN + zeros, SET + zeros, open, open + zeros, open + "*1\r\n$" + zeros)) {
+            Path last = aof(Files.createTempDirectory(directory, "last"), rdb(0), SET, torn);
+            Map<String, String> before = contents(last);
+            for (Path path : List.of(last, last.resolve(increment(2)))) {
+                Run run = Run.check(path);
+                run.expect(0, increment(2) + ": 1 command", "WARNING", "from offset " + SET.length(), "OK: ");
+                assertFalse(run.output().toLowerCase(Locale.ROOT).contains("damaged"), run.output());
+                Run.check("--config", strict, path).expect(1, increment(2) + ": damaged", "check --fix");
+            }
+            assertEquals(before, contents(last));
+            Path middle = aof(Files.createTempDirectory(directory, "middle"), rdb(0), torn, SET);
+            Run.check(middle).expect(1, increment(1) + ": damaged");
+            Run.check(middle.resolve(increment(1))).expect(1, increment(1) + ": damaged");
+        }
+        Run.check(aof(directory.resolve("hole"), rdb(0), SET + zeros + SET)).expect(1, "damaged");
+        Run.check(aof(directory.resolve("junk"), rdb(0), SET + "junk\r\n" + zeros))
+                .expect(1, "damaged");
+    }
+
+    @Test
+    void unusualAofsThatTheServerLoadsAreAccepted(@TempDir Path directory) throws Exception {
+        Run.check(aof(directory.resolve("commands"), SET, SET)).expect(0);
+        Run.check(aof(directory.resolve("dumps"), rdb(0), rdb(0, "a") + SET)).expect(0, "1 key", "then 1 command");
+        Path manifest = write(directory.resolve("appendonlydir").resolve(Samples.MANIFEST), "# no file yet\n");
+        Run.check(manifest).expect(0, "lists no base");
+        Run.restore(manifest, "--dir", directory.resolve("data")).expect(4, "contains no data");
+        write(manifest, "file appendonly.aof seq 1 type b\n");
+        Run.check(manifest).expect(1, "missing");
+        write(directory.resolve("appendonly.aof"), SET);
+        Run.check(manifest).expect(0, "1 command");
     }
 }

@@ -77,9 +77,9 @@ class RestoreCommandTest {
         Run.restore(flipped, "--dir", data).expect(1, "flipped: damaged at offset", "checksum");
         Run.restore(write(scratch.resolve("empty"), ""), "--dir", data).expect(1);
         Run.restore(write(scratch.resolve("empty.aof"), ""), "--dir", data).expect(4, "contains no data");
-        Path torn = aof(scratch.resolve("torn"), rdb(1), SET + "*1");
-        Run.restore(torn, "--dir", data).expect(1, "vedette check --fix");
-        Run.restore(torn.resolve(Samples.increment(1)), "--dir", data).expect(4, "only one part");
+        Path damaged = aof(scratch.resolve("damaged"), rdb(1), SET + "junk");
+        Run.restore(damaged, "--dir", data).expect(1, "vedette check --fix");
+        Run.restore(damaged.resolve(Samples.increment(1)), "--dir", data).expect(4, "only one part");
         Run.restore(backup, "--dir", data, "--until", 50).expect(4, "no timestamps");
         Run.restore(data, "--dir", data).expect(4, "several data sets");
         Run.restore(scratch.resolve("absent"), "--dir", data).expect(3, "No such file");

@@ -129,6 +129,24 @@ class RestoreIT {
     }
 
     @Test
+    void aTornAofIsRestoredAsTheServerLoadsIt() throws Exception {
+        String transaction =
+                Samples.command("MULTI") + Samples.command("SET", "lost", "1") + "*1\r\n" + "\0".repeat(4096);
+        String wrongChecksum = Samples.rdb(1, "one").replace("one", "two");
+        Path config = Samples.write(scratch.resolve("redis.conf"), "rdbchecksum no\n");
+        try (Node server = new Node(Maker.VEDETTE, Node.Kind.SERVER, scratch.resolve("server"), Ports.reserve())) {
+            server.configure(List.of("appendonly yes", "rdbchecksum no"));
+            Path aof = Samples.aof(
+                    server.file("appendonlydir"), wrongChecksum, Samples.command("SET", "kept", "1") + transaction);
+            Run.vedette(scratch, "restore", aof, "--config", config, "--dir", scratch.resolve("data"))
+                    .expect(0, "the server discards", "Restored 2 keys");
+            start(server);
+            assertEquals("2", run(server, "EXISTS two kept"));
+            assertEquals("2", run(server, "DBSIZE"));
+        }
+    }
+
+    @Test
     void anAofThatTheServerRejectsIsNotRestored() throws Exception {
         Path aof = Samples.write(scratch.resolve("a.aof"), Samples.command("SET", "k", "v", "FUTURE-OPTION"));
         Path data = scratch.resolve("data");

@@ -1,10 +1,8 @@
 package dev.vedette.store.load;
 
-import dev.vedette.commands.Args;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
-import dev.vedette.store.command.feed.RequestParser;
 import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
@@ -13,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes the commands of one AOF file, and stops at the first command that cannot be applied. Runs on the event loop. */
 final class FileFeed extends CommandFeed {
-
-    private static final RequestParser.Limits OF_FILE = new Limits(true);
 
     private final Instance instance;
     private final String fileName;
@@ -85,19 +81,6 @@ final class FileFeed extends CommandFeed {
 
     public boolean isInTransaction() {
         return session().inTransaction();
-    }
-
-    /**
-     * Returns whether the bytes are an incomplete command followed only by zeros. Some file systems leave such a tail after
-     * a power loss, when they had already extended the file.
-     */
-    public static boolean isTorn(byte[] tail) {
-        int end = tail.length;
-        while (end > 0 && tail[end - 1] == 0) {
-            end--;
-        }
-        RequestParser parser = new RequestParser(OF_FILE);
-        return end < tail.length && parser.parse(tail, 0, end, new Args()) == RequestParser.Found.MORE;
     }
 
     /** Discards an incomplete command or transaction. */

@@ -27,8 +27,6 @@ final class FileReplay {
     private static final int BLOCK_BYTES = 128 * 1024;
     private static final int BLOCKS_AHEAD = 2;
     private static final byte[] END = {};
-    /** A longer damaged tail cannot come from one torn write. */
-    private static final long TAIL_BYTES_MAX = 1 << 30;
 
     private final Instance instance;
     private final PersistenceState persistence;
@@ -159,17 +157,11 @@ final class FileReplay {
         }
     }
 
-    /** Checks on a worker thread whether the malformed bytes are a torn write: a partial command followed by zeros. */
+    /** Checks on a worker thread whether the malformed bytes are a torn write: a partial command or transaction followed by zeros. */
     private void lookAtTail() {
         boolean torn = false;
         try (FileChannel channel = FileChannel.open(part.file(), StandardOpenOption.READ)) {
-            long start = feed.position();
-            ByteBuffer tail = ByteBuffer.allocate((int) Math.min(TAIL_BYTES_MAX, channel.size() - start));
-            int got = 0;
-            while (tail.hasRemaining() && got >= 0) {
-                got = channel.read(tail, start + tail.position());
-            }
-            torn = FileFeed.isTorn(tail.array());
+            torn = TornWrite.startsAt(channel, feed.position());
         } catch (IOException unreadable) {
             instance.log.log(
                     WARNING,

@@ -68,6 +68,7 @@ final class AofReplay {
                 "appendonly yes",
                 "appendfilename replay",
                 "aof-load-truncated no",
+                "rdbchecksum " + (target.getBool("rdbchecksum") ? "yes" : "no"),
                 "auto-aof-rewrite-percentage 0",
                 "save \"\"",
                 "shutdown-on-sigterm save",

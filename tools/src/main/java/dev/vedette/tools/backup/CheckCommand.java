@@ -142,12 +142,16 @@ public final class CheckCommand extends Tool {
         return inPlace ? ActiveServers.lockOut(parent(directory)) : null;
     }
 
-    private int check(DataFiles files, ServerDirectives config, PrintWriter out) throws IOException {
+    private int check(DataFiles files, ServerDirectives config, PrintWriter out) throws IOException, ToolException {
         List<FileReport> reports = Verification.of(files, config, new Timeline(Timeline.END));
+        if (reports.isEmpty()) {
+            out.println(files.path() + ": WARNING: the manifest lists no base or incremental file");
+        }
         reports.forEach(report -> out.println(report.summary()));
         for (FileReport report : reports) {
             Damage damage = report.damage();
-            if (damage != null) {
+            if (damage != null
+                    && (report.refusal() != null || (fix && TailRepair.obstacle(files, report, damage) == null))) {
                 return handle(files, report, damage, out);
             }
         }

@@ -25,6 +25,7 @@ final class CommandScan {
     private final Timeline timeline;
 
     private long commands;
+    private long usableCommands;
     private volatile long usableBytes;
     private int databases;
     private boolean inTransaction;
@@ -46,15 +47,18 @@ final class CommandScan {
         try (FileChannel channel = FileChannel.open(part.file());
                 StatusLine _ = StatusLine.ofBytes(
                         "Reading " + DurableFiles.name(part.file()), () -> usableBytes, channel.size())) {
-            Damage damage = scan(ServerEngine.get().readAof(channel, usableBytes));
-            return new FileReport(part, preamble, commands, usableBytes, databases, firstSeconds, lastSeconds, damage);
+            Damage damage = scan(channel);
+            return new FileReport(
+                    part, preamble, usableCommands, usableBytes, databases, firstSeconds, lastSeconds, damage);
         }
     }
 
-    private @Nullable Damage scan(AofCommands reader) throws IOException {
+    private @Nullable Damage scan(FileChannel channel) throws IOException {
+        AofCommands reader = ServerEngine.get().readAof(channel, usableBytes);
         while (!timeline.isPastTarget()) {
             if (!inTransaction) {
                 usableBytes = reader.endOffset();
+                usableCommands = commands;
             }
             switch (reader.next()) {
                 case ANNOTATION -> annotation(reader.text());
@@ -65,12 +69,17 @@ final class CommandScan {
                     }
                 }
                 case END -> {
-                    return inTransaction ? new Damage(Kind.COMMANDS, usableBytes, "MULTI without EXEC") : null;
+                    return inTransaction
+                            ? new Damage(Kind.TORN, usableBytes, "the file ends inside a transaction")
+                            : null;
                 }
                 case TRUNCATED -> {
-                    return new Damage(Kind.COMMANDS, reader.offset(), "the file ends inside a command");
+                    return new Damage(Kind.TORN, reader.offset(), "the file ends inside a command");
                 }
                 case MALFORMED -> {
+                    if (ServerEngine.get().endsInTornWrite(channel, usableBytes)) {
+                        return new Damage(Kind.TORN, reader.offset(), "the file ends in zero bytes");
+                    }
                     String detail = reader.text().replaceAll("[^ -~]", "?");
                     return new Damage(Kind.COMMANDS, reader.offset(), "malformed command (" + detail + ")");
                 }

@@ -87,6 +87,17 @@ record DataFiles(Path path, boolean hasManifest, List<Part> parts) {
         return null;
     }
 
+    /** Returns whether a server would load no file after this one. A single file may be a part of a larger AOF. */
+    boolean isLast(Part part) throws IOException, ToolException {
+        if (hasManifest) {
+            return part.equals(parts.getLast());
+        }
+        Path manifest = manifestListing(path);
+        return manifest == null
+                ? !name(path).contains(".base.")
+                : name(of(manifest).parts().getLast().file()).equals(name(path));
+    }
+
     /** Reads a manifest, or wraps a single file. */
     static DataFiles of(Path path) throws IOException, ToolException {
         if (!name(path).endsWith(MANIFEST_SUFFIX)) {
@@ -107,10 +118,17 @@ record DataFiles(Path path, boolean hasManifest, List<Part> parts) {
             }
             parts.add(new Part(BytePath.resolve(directory, part.file()), part.number(), part.isBase()));
         }
-        if (parts.isEmpty()) {
-            throw ToolException.damaged(path + ": damaged: it lists no base or incremental file");
-        }
-        return new DataFiles(path, true, parts);
+        return new DataFiles(path, true, parts.size() == 1 ? List.of(beforeUpgrade(path, parts.getFirst())) : parts);
+    }
+
+    /** A server that upgrades a single-file AOF writes the manifest first. If it stopped then, the file has not been moved. */
+    private static Part beforeUpgrade(Path manifest, Part part) {
+        Path old = DurableFiles.parent(manifest).normalize().resolveSibling(name(part.file()));
+        boolean interrupted = part.isBase()
+                && name(manifest).equals(name(old) + MANIFEST_SUFFIX)
+                && Files.notExists(part.file())
+                && Files.isRegularFile(old);
+        return interrupted ? new Part(old, part.sequence(), true) : part;
     }
 
     /** Encodes a manifest with Redis's fields only. Without a replication position, a server starts a new history. */

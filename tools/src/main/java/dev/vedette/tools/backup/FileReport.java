@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The result of verifying one data file.
  *
  * @param rdb the RDB data at its start, or null
+ * @param commands the number of commands in the usable bytes
  * @param usableBytes length of the intact prefix that ends outside a transaction and not after the target time
  * @param databases the highest database number plus one
  * @param firstSeconds the first timestamp, or {@link Timeline#UNKNOWN}
@@ -44,7 +45,9 @@ record FileReport(
 
     /** Determines whether cutting the file can repair it. */
     enum Kind {
-        /** Malformed or incomplete commands. */
+        /** An incomplete last command or transaction, which the server discards when it loads the file. */
+        TORN,
+        /** Malformed commands, or incomplete ones that the server does not discard. */
         COMMANDS,
         /** A well-formed command that the server would reject. */
         UNSUPPORTED,
@@ -70,15 +73,34 @@ record FileReport(
         return part.file();
     }
 
+    FileReport with(Damage other) {
+        return new FileReport(part, rdb, commands, usableBytes, databases, firstSeconds, lastSeconds, other);
+    }
+
+    /** Returns the defect for which a server would refuse the file, or null. */
+    @Nullable
+    Damage refusal() {
+        return damage == null || damage.kind() == Kind.TORN ? null : damage;
+    }
+
     /** One line for the operator. */
     String summary() {
-        if (damage != null) {
-            return file() + ": " + damage.describe();
+        if (damage == null) {
+            return file() + ": " + contents();
         }
+        return file() + ": "
+                + (damage.kind() == Kind.TORN
+                        ? contents() + "; WARNING: " + damage.reason()
+                                + ", so the server discards the bytes from offset " + usableBytes
+                        : damage.describe());
+    }
+
+    private String contents() {
         if (rdb != null && commands == 0) {
-            return file() + ": " + rdb.summary();
+            return rdb.summary();
         }
-        return file() + ": " + (rdb == null ? "" : rdb.summary() + "; then ") + commands
+        return (rdb == null ? "" : rdb.summary() + "; then ")
+                + commands
                 + (commands == 1 ? " command, " : " commands, ")
                 + (firstSeconds == Timeline.UNKNOWN
                         ? "no timestamps"

@@ -57,7 +57,11 @@ public final class RestoreSource {
     static VerifiedRdb toRdb(List<FileReport> reports, ServerDirectives config, Staging staging)
             throws IOException, ToolException {
         VerifiedRdb rdb = reports.getFirst().rdb();
-        return rdb == null || reports.stream().anyMatch(report -> report.commands() > 0)
+        return rdb == null
+                        || reports.stream()
+                                .anyMatch(report -> report.commands() > 0
+                                        || (report.rdb() != null
+                                                && !report.part().isBase()))
                 ? RdbScan.read(AofReplay.toRdb(reports, config, staging.file("replay")))
                 : rdb;
     }
@@ -78,7 +82,7 @@ public final class RestoreSource {
             throws IOException, ToolException {
         List<FileReport> reports = Verification.of(files, config, timeline);
         for (FileReport report : reports) {
-            FileReport.Damage damage = report.damage();
+            FileReport.Damage damage = report.refusal();
             if (damage != null) {
                 boolean repairable =
                         damage.kind() == FileReport.Kind.COMMANDS && TailRepair.obstacle(files, report, damage) == null;
@@ -89,9 +93,10 @@ public final class RestoreSource {
         if (until != null) {
             timeline.requireTargetReached(includeUndated);
         }
-        if (!files.hasManifest()
-                && reports.getFirst().rdb() == null
-                && reports.getFirst().commands() == 0) {
+        if (reports.isEmpty()
+                || (!files.hasManifest()
+                        && reports.getFirst().rdb() == null
+                        && reports.getFirst().commands() == 0)) {
             throw ToolException.refused(files.path() + " contains no data");
         }
         reports.forEach(report -> out.println(report.summary()));

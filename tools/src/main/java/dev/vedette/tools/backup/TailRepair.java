@@ -26,10 +26,6 @@ final class TailRepair {
         if (damaged.part().isBase() && name(damaged.file()).contains(".base.")) {
             return "cutting a base file would leave an arbitrary subset of the keys";
         }
-        boolean looksLikeAof = files.hasManifest() || name(damaged.file()).endsWith(".aof") || damaged.commands() > 0;
-        if (!looksLikeAof) {
-            return "the file contains no AOF commands";
-        }
         List<DataFiles.Part> parts = files.parts();
         for (DataFiles.Part later : parts.subList(parts.indexOf(damaged.part()) + 1, parts.size())) {
             if (Files.notExists(later.file()) || Files.size(later.file()) > 0) {

@@ -2,10 +2,12 @@ package dev.vedette.tools.backup;
 
 import static dev.vedette.tools.backup.DurableFiles.name;
 
+import dev.vedette.file.FileErrors;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.FileReport.Damage;
 import dev.vedette.tools.backup.FileReport.Kind;
 import dev.vedette.tools.host.ServerDirectives;
+import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.wire.rdb.RdbFormatException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,18 +27,48 @@ final class Verification {
     private static final Map<String, String> COMPRESSIONS = Map.of(
             "1f8b08", "gzip", "28b52f", "zstd", "fd377a", "xz", "425a68", "bzip2", "504b03", "zip", "04224d", "lz4");
 
+    private static final Damage NO_DATA_FILE = new Damage(Kind.UNLOADABLE, -1, "no RDB signature and no AOF commands");
+
     private Verification() {}
 
     /** Reports on each file in load order, and stops at the timeline's target. */
-    static List<FileReport> of(DataFiles files, ServerDirectives config, Timeline timeline) throws IOException {
+    static List<FileReport> of(DataFiles files, ServerDirectives config, Timeline timeline)
+            throws IOException, ToolException {
         List<FileReport> reports = new ArrayList<>();
         for (DataFiles.Part part : files.parts()) {
             if (!timeline.isPastTarget()) {
                 timeline.beginFile();
-                reports.add(verify(part, files.hasManifest(), config, timeline));
+                try {
+                    reports.add(classify(files, verify(part, files.hasManifest(), config, timeline), config));
+                } catch (IOException failure) {
+                    throw FileErrors.at(part.file(), failure);
+                }
             }
         }
         return reports;
+    }
+
+    /** Decides on invalid commands, whose meaning depends on the file's name, its position in the AOF and the settings. */
+    private static FileReport classify(DataFiles files, FileReport report, ServerDirectives config)
+            throws IOException, ToolException {
+        Damage damage = report.damage();
+        if (damage == null || (damage.kind() != Kind.TORN && damage.kind() != Kind.COMMANDS)) {
+            return report;
+        }
+        boolean isAof = files.hasManifest()
+                || report.commands() > 0
+                || report.rdb() != null
+                || isNamedAsAof(report.file(), config);
+        if (!isAof) {
+            return report.with(NO_DATA_FILE);
+        }
+        return damage.kind() == Kind.TORN && !(config.getBool("aof-load-truncated") && files.isLast(report.part()))
+                ? report.with(new Damage(Kind.COMMANDS, damage.offset(), damage.reason()))
+                : report;
+    }
+
+    private static boolean isNamedAsAof(Path file, ServerDirectives config) {
+        return name(file).contains(".aof") || ByteText.encode(name(file)).equals(config.getString("appendfilename"));
     }
 
     private static FileReport verify(DataFiles.Part part, boolean listed, ServerDirectives config, Timeline timeline)
@@ -54,7 +86,7 @@ final class Verification {
                             -1,
                             "the file is compressed with " + compression + "; decompress it first"));
         }
-        if (!part.isBase() || !startsWithRdb(file, listed)) {
+        if (!startsWithRdb(part, listed, config)) {
             return new CommandScan(config, timeline).read(part, null);
         }
         VerifiedRdb rdb;
@@ -64,11 +96,7 @@ final class Verification {
             boolean isOtherFile = invalid.kind() == RdbFormatException.Kind.SIGNATURE
                     && !listed
                     && !name(file).contains(".rdb");
-            return FileReport.refused(
-                    part,
-                    isOtherFile
-                            ? new Damage(Kind.UNLOADABLE, -1, "no RDB signature and no AOF commands")
-                            : Damage.of(invalid));
+            return FileReport.refused(part, isOtherFile ? NO_DATA_FILE : Damage.of(invalid));
         }
         Damage refusal = loaderRefusal(rdb, config);
         if (refusal != null) {
@@ -119,9 +147,7 @@ final class Verification {
         if (next.isEmpty() || name.endsWith(".rdb") || name.equals(config.getString("dbfilename"))) {
             return false;
         }
-        return name.contains(".aof")
-                || name.equals(config.getString("appendfilename"))
-                || next.matches("(?s)(\\*\\d+\r\n|#[A-Z]).*");
+        return isNamedAsAof(file, config) || next.matches("(?s)(\\*\\d+\r\n|#[A-Z]).*");
     }
 
     private static byte[] bytesAt(Path file, long offset, int count) throws IOException {
@@ -131,16 +157,16 @@ final class Verification {
         }
     }
 
-    /** Also uses the name, so that an empty or overwritten RDB file does not pass for an AOF with a damaged tail. */
-    private static boolean startsWithRdb(Path file, boolean listed) throws IOException {
-        int first;
-        try (InputStream in = Files.newInputStream(file)) {
-            first = in.read();
-        }
-        if (first == 'R' || first == 'V' || name(file).endsWith(".rdb")) {
+    /** Also returns true for a damaged signature, so that a repair does not take the RDB data for a tail of commands. */
+    private static boolean startsWithRdb(DataFiles.Part part, boolean listed, ServerDirectives config)
+            throws IOException {
+        String first = ByteText.of(bytesAt(part.file(), 0, 1));
+        if (ServerEngine.get().startsWithRdb(part.file()) || (part.isBase() && first.matches("[RV]"))) {
             return true;
         }
-        return first != '*' && first != '#' && !listed && !name(file).endsWith(".aof");
+        return !listed
+                && (name(part.file()).endsWith(".rdb")
+                        || !(first.matches("[*#]") || isNamedAsAof(part.file(), config)));
     }
 
     static String reason(RdbFormatException invalid) {

@@ -56,6 +56,12 @@ public interface ServerEngine {
     /** Reads an AOF from the given offset. The caller closes the file. */
     AofCommands readAof(FileChannel file, long offset);
 
+    /** Returns whether the server reads this file of an AOF as RDB data, which commands may follow. */
+    boolean startsWithRdb(Path aofFile) throws IOException;
+
+    /** Returns whether the malformed command or transaction at the offset is one that a power loss has left incomplete. */
+    boolean endsInTornWrite(FileChannel aofFile, long offset) throws IOException;
+
     /**
      * Rewrites a dump for another server, and returns the number of keys written.
      *

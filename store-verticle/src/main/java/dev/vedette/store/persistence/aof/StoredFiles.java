@@ -149,10 +149,16 @@ public final class StoredFiles {
         return manifest;
     }
 
-    private static boolean isDump(Path file) throws IOException {
+    /**
+     * Returns whether a file of an AOF must be read as RDB data. The name matters too, so that an emptied or overwritten base file
+     * is refused instead of being loaded as an empty list of commands.
+     */
+    public static boolean isDump(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             String magic = ByteText.of(in.readNBytes("VALKEY".length()));
-            return magic.startsWith("REDIS") || magic.equals("VALKEY");
+            return magic.startsWith("REDIS")
+                    || magic.equals("VALKEY")
+                    || (file.toString().endsWith(".rdb") && !magic.startsWith("*") && !magic.startsWith("#"));
         }
     }
 

@@ -31,6 +31,12 @@ class StoredFilesTest {
         assertEquals(isDump, found().parts().getFirst().isDump());
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', true", "junk, true", "*1, false"})
+    void anRdbBaseWithoutItsMagicIsNotLoadedAsEmpty(String head, boolean isDump) throws IOException {
+        assertEquals(isDump, StoredFiles.isDump(Files.writeString(folder.resolve("a.aof.1.base.rdb"), head)));
+    }
+
     @Test
     void theManifestLoadsWhateverReplicasAnnounce() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
