@@ -47,7 +47,7 @@ public final class CommandSyntax {
     final @Nullable String replacedSince;
     final @Nullable String replacedBy;
 
-    private CommandSyntax(String whole) {
+    CommandSyntax(String whole) {
         int remarkAt = whole.indexOf("  -- ");
         line = remarkAt < 0 ? whole : whole.substring(0, remarkAt);
         String remark = remarkAt < 0 ? "" : whole.substring(remarkAt + 5);
@@ -62,7 +62,7 @@ public final class CommandSyntax {
         }
         arguments = list();
         if (at != line.length()) {
-            throw new IllegalStateException(FILE + ", at " + at + ": " + line);
+            throw invalid();
         }
     }
 
@@ -99,6 +99,17 @@ public final class CommandSyntax {
         return at < line.length() ? line.charAt(at) : 0;
     }
 
+    private void skip(char closing) {
+        if (next() != closing) {
+            throw invalid();
+        }
+        at++;
+    }
+
+    private IllegalStateException invalid() {
+        return new IllegalStateException(FILE + ", at " + at + ": " + line);
+    }
+
     /** Parses arguments up to the end of the enclosing group. */
     private List<Argument> list() {
         List<Argument> list = new ArrayList<>();
@@ -123,10 +134,12 @@ public final class CommandSyntax {
             type = next() == '(' ? "oneof" : "block";
             at++;
             inner = list();
-            at++;
+            skip(type.equals("oneof") ? ')' : '}');
         }
         String suffix = type == null ? "" : word();
-        at += optional ? 1 : 0;
+        if (optional) {
+            skip(']');
+        }
         return type == null ? single(word, optional) : group(word, type, inner, suffix, optional);
     }
 
