@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -59,7 +60,7 @@ class AppendOnlyIT {
 
     @Test
     void replacedFilesAreGoneWhenARewriteEnds() throws Exception {
-        try (Servers servers = new Servers(folder)) {
+        try (Servers servers = InProcess.servers(folder)) {
             Node server = servers.start(Maker.VEDETTE, "appendonly yes");
             try (TestClient client = server.connect()) {
                 for (int round = 0; round < 30; round++) {
@@ -247,7 +248,7 @@ class AppendOnlyIT {
 
     @Test
     void theFileNamesANewHistoryBeforeItsFirstWrite() throws Exception {
-        try (Servers servers = new Servers(folder)) {
+        try (Servers servers = InProcess.servers(folder)) {
             Node master = servers.start(Maker.REDIS);
             Node replica = servers.start(Maker.VEDETTE, "appendonly yes");
             replica.follow(master);
@@ -265,7 +266,7 @@ class AppendOnlyIT {
 
     @Test
     void whatAScriptWritesForTheFileAloneIsThere() throws Exception {
-        try (Servers servers = new Servers(folder);
+        try (Servers servers = InProcess.servers(folder);
                 TestClient client =
                         servers.start(Maker.VEDETTE, "appendonly yes").connect()) {
             client.text("EVAL", "redis.set_repl(redis.REPL_AOF) return redis.call('set', 'k', 'v')", "0");
@@ -279,7 +280,7 @@ class AppendOnlyIT {
     @ParameterizedTest
     @ValueSource(strings = {"always", "no"})
     void aClientIsAnsweredWhenItsServerHasTakenAnotherHistory(String policy) throws Exception {
-        try (Servers servers = new Servers(folder)) {
+        try (Servers servers = InProcess.servers(folder)) {
             Node master = servers.start(Maker.VEDETTE, "appendonly yes");
             Node replica = servers.start(Maker.VEDETTE, "appendonly yes", "appendfsync " + policy);
             fill(master, "new");
@@ -296,7 +297,7 @@ class AppendOnlyIT {
 
     @Test
     void theDumpThatWasThereBeforeIsTheFirstBase() throws Exception {
-        try (Servers servers = new Servers(folder)) {
+        try (Servers servers = InProcess.servers(folder)) {
             Node server = servers.start(Maker.VEDETTE);
             fill(server, "dumped");
             try (TestClient client = server.connect()) {
@@ -318,7 +319,7 @@ class AppendOnlyIT {
     /** A busy script lets the event loop run, and later commands in the AOF must not overtake it. */
     @Test
     void aSlowScriptInTheFileRunsToItsEnd() throws Exception {
-        try (Servers servers = new Servers(folder)) {
+        try (Servers servers = InProcess.servers(folder)) {
             Node server = servers.start(Maker.VEDETTE, "appendonly yes", "lua-time-limit 1");
             server.signal("TERM");
             server.awaitExit();
