@@ -2,17 +2,142 @@
 MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
+# `make test` runs these random tests with their first seeds only, and `make test-long` with all.
+SHORT_ROUNDS = -Dvedette.cuts=250 -Dvedette.model.sequences=20
 
 .PHONY: test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
-.PHONY: bench format sim-controller test-history-round test-long
+.PHONY: bench format sim-controller test-history-round test-long test-power-cuts test-times
+
+##@ Start here
 
 build: ## Build launcher/target/dist, the archive and the AOT caches.
 	$(MVN) -T 2 -DskipTests package
 
+demo: ## Run a master, two replicas, three sentinels and the console until Ctrl-C.
+	bin/vedette demo
+
+check: lint test-checker ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
+	$(MVN) -T 2 test -DexcludedGroups=mutation \
+		-Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10 -Dvedette.divergence.commands=10000
+
+test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
+	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
+
+test: tools ## Run all that CI requires: every check and test, with one short round of the fault tests.
+	@$(MAKE) --no-print-directory lint test-checker
+	$(MVN) -T 2 verify $(SHORT_ROUNDS) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
+	@$(MAKE) --no-print-directory test-history-round test-times
+	@[ "$$(id -u)" = 0 ] || echo "NOT RUN: the tests that mount file systems or create network namespaces. They need root." >&2
+
+##@ Development
+
 help: ## List the targets.
-	@awk -F ':.*## ' '/^[a-z%-]+:.*## / { printf "%-18s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^##@ / { printf "%s%s\n", groups++ ? "\n" : "", substr($$0, 5) } \
+		/^[a-z%-]+:.*## / { printf "  %-20s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+
+tools: ## List the missing linters and test tools, then install them.
+	@scripts/install-test-tools.sh
+
+format: ## Format all Java sources.
+	$(MVN) spotless:apply
+
+lint: ## Lint and type-check the Python, shell and JavaScript files and the workflow.
+	@. scripts/tools-env.sh && scripts/lint/lint.py
+
+test-checker: ## Unit-test the history checker and the benchmark suite.
+	python3 -m unittest discover -s bench
+
+test-cluster: ## Run only the cluster-mode tests: redis-cli --cluster, Redis's replies, four client libraries, failovers; 5 min.
+	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT,ClusterFailoverIT
+
+test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
+	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' \
+		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SEED),-Dvedette.peers.seed=$(SEED))
+
+test-history-round:
+	@if unshare --net --mount nft add table inet probe 2> /dev/null; then \
+		bench/check_history.py --kinds quorum --cases partition,kill-master --rounds 1; \
+	else echo "NOT RUN: the history checker, which needs root, network namespaces and nftables." >&2; fi
+
+test-times: ## List the 25 slowest test classes of the last run.
+	@find . -path '*/target/*-reports/*.txt' -exec sed -En 's/^Tests run.*Time elapsed: ([0-9.]+) s.* in (.*)/\1 s \2/p' {} + \
+		| sort -rn | sed 25q
+
+try-alerts: ## Check that each Prometheus alert rule fires. Needs Prometheus; 2 min.
+	promtool test rules examples/monitoring/*alerts-test.yml
+	examples/monitoring/try-alerts.py $(ARGS)
+
+screenshots: ## Regenerate the console's screenshots for the README and the manual; 3 min.
+	$(MAVEN_ENV) mvn -B -ntp -q -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ManualScreenshots \
+		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+
+clean: ## Delete the build output.
+	$(MVN) clean
+
+##@ Long rounds, upgrade and packaging tests
+
+# test-history comes first, because it needs the AOT caches, which test-one deletes.
+test-long: ## Run all targets of this group but test-release, even if one fails. Needs root; several hours.
+	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
+	$(MAKE) -j1 tools build
+	$(MAKE) -j1 --keep-going test-history sim sim-controller test-power-cuts test-model test-control-plane test-resharding test-drill \
+		test-embedded-soak test-hosts test-upgrade test-packages test-image test-kubernetes
+
+test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
+	bench/check_history.py $(ARGS)
+
+sim: ## Run the Sentinel simulation: all 10,000 seeds, or one with a transcript (SEED=42).
+	$(MVN) -q -Dquick -pl sentinel-verticle -am test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false \
+		$(if $(SEED),-Dvedette.sim.seed=$(SEED))
+
+sim-controller: ## Simulate quorum mode and cluster mode: 10,000 seeds in 2 min, or one with a transcript (SEED=42).
+	@$(MAKE) test-one T=ControllerSimulationTest ARGS="$(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.controller.seeds=10000)"
+
+test-power-cuts: ## Simulate 1,000 power losses during AOF writes and rewrites.
+	@$(MAKE) test-one T=PowerCutTest
+
+test-model: ## Check 1,000 seeded sequences of operator actions against a model; 5 min. SEED=42 replays one.
+	@$(MAKE) test-one T=OperatorActionsIT \
+		ARGS="$(if $(SEED),-Dvedette.model.seed=$(SEED) -Dvedette.model.sequences=1,-Dvedette.model.sequences=1000)"
+
+test-control-plane: ## Check the Raft log's size over 100,000 changes, and the control traffic of 1,000 simulated nodes; 3 min.
+	@$(MAKE) test-one T=ConsensusMemberIT ARGS=-Dvedette.raft.changes=100000
+	@$(MAKE) test-one T=ControlTrafficIT ARGS=-Dvedette.cluster.nodes=1000
+
+test-resharding: ## Slot migrations with killed nodes, a 500 MB key, TLS and a write quorum; Hazelcast discovery; 3 min.
+	$(MAVEN_ENV) mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ReshardingFaults \
+		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+
+test-drill: ## Rehearse the runbook three times on a quorum group and on a cluster. Needs root for the full disk; 15 min. SEED=42 sets the order.
+	@$(MAKE) test-one T=RunbookDrillIT ARGS="-Dvedette.drill.rounds=3 -Dvedette.drill.shards=2 -Dvedette.drill.seed=$(or $(SEED),2)"
+
+test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rounds of kill, partition and heal; 7 min.
+	@$(MAKE) test-one T=LeakSoakIT ARGS=-Dvedette.soak.starts=500
+	@$(MAKE) test-one T=FailoverSoakIT ARGS=-Dvedette.soak.rounds=100
+
+test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
+	@$(MAKE) test-one T=ThreeHostsIT ARGS=-Dvedette.hosts=yes
+
+test-upgrade: jars ## Upgrade a deployment under writes, from an earlier commit (FROM=44afb3a) to this checkout.
+	$(MAVEN_ENV) scripts/test-upgrade.sh $(or $(FROM),44afb3a)
+
+PACKAGING_TEST = . scripts/tools-env.sh && cd packaging/tests && python3 -m unittest -v $(ARGS)
+
+test-packages: packaging-tools packages ## Test the Debian package and vedette-takeover in systemd-nspawn. Needs root. ARGS="-k name".
+	$(PACKAGING_TEST) test_package test_takeover
+
+test-image: packaging-tools image ## Test the image and the Compose file. Needs root.
+	$(PACKAGING_TEST) test_image test_compose
+
+test-kubernetes: packaging-tools image ## Check the Helm chart, and run each mode against a real API server. Needs root.
+	$(PACKAGING_TEST) test_chart
+
+test-release: packaging-tools ## Check the newest release, and run its demo on a machine without Java. Needs root.
+	$(PACKAGING_TEST) test_release
+
+##@ Packaging
 
 # The packages contain no AOT caches of the build machine.
 jars:
@@ -30,107 +155,7 @@ release: ## Build all packages of the current commit, with checksums and SBOMs, 
 packaging-tools: ## Install the tools for the release and the packaging tests. Needs root.
 	@packaging/install-tools.sh
 
-PACKAGING_TEST = . scripts/tools-env.sh && cd packaging/tests && python3 -m unittest -v $(ARGS)
-
-test-packages: packaging-tools packages ## Test the Debian package and vedette-takeover in systemd-nspawn. Needs root. ARGS="-k name".
-	$(PACKAGING_TEST) test_package test_takeover
-
-test-image: packaging-tools image ## Test the image and the Compose file. Needs root.
-	$(PACKAGING_TEST) test_image test_compose
-
-test-kubernetes: packaging-tools image ## Check the Helm chart, and run each mode against a real API server. Needs root.
-	$(PACKAGING_TEST) test_chart
-
-test-release: packaging-tools ## Check the newest release, and run its demo on a machine without Java. Needs root.
-	$(PACKAGING_TEST) test_release
-
-test-upgrade: jars ## Upgrade a deployment under writes, from an earlier commit (FROM=44afb3a) to this checkout.
-	$(MAVEN_ENV) scripts/test-upgrade.sh $(or $(FROM),44afb3a)
-
-tools: ## List the missing linters and test tools, then install them.
-	@scripts/install-test-tools.sh
-
-lint: ## Lint and type-check the Python, shell and JavaScript files and the workflow.
-	@. scripts/tools-env.sh && scripts/lint/lint.py
-
-check: lint test-checker ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
-	$(MVN) -T 2 test -Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10 -Dvedette.divergence.commands=10000
-
-test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
-	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
-
-test: tools ## Install missing test tools, then run all checks and tests but those of test-long. IO_THREADS=4 forces I/O threads.
-	@$(MAKE) --no-print-directory lint test-checker
-	$(MVN) -T 2 verify $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
-	@$(MAKE) --no-print-directory test-history-round
-
-test-long: build ## Run the long rounds of the fault tests, and the upgrade and packaging tests. Needs root; several hours.
-	$(MAKE) -j1 sim-controller test-model test-control-plane test-resharding test-drill test-embedded-soak test-hosts test-history \
-		test-upgrade test-packages test-image test-kubernetes
-
-test-history-round:
-	@if unshare --net --mount nft add table inet probe 2> /dev/null; then \
-		bench/check_history.py --kinds quorum --cases partition,kill-master --rounds 1; \
-	else echo "NOT RUN: the history checker, which needs root, network namespaces and nftables." >&2; fi
-
-test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
-	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' \
-		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SEED),-Dvedette.peers.seed=$(SEED))
-
-test-resharding: ## Slot migrations with killed nodes, a 500 MB key, TLS and a write quorum; Hazelcast discovery; 3 min.
-	$(MAVEN_ENV) mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ReshardingFaults \
-		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
-
-screenshots: ## Regenerate the console's screenshots for the README and the manual; 3 min.
-	$(MAVEN_ENV) mvn -B -ntp -q -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ManualScreenshots \
-		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
-
-test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
-	@$(MAKE) test-one T=ThreeHostsIT ARGS=-Dvedette.hosts=yes
-
-test-checker: ## Unit-test the history checker and the benchmark suite.
-	python3 -m unittest discover -s bench
-
-test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
-	bench/check_history.py $(ARGS)
-
-test-cluster: ## Test cluster mode with redis-cli --cluster, beside Redis's replies, with four client libraries and through failovers; 5 min.
-	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT,ClusterFailoverIT
-
-test-drill: ## Rehearse the runbook three times on a quorum group and on a cluster. Needs root for the full disk; 15 min. SEED=42 sets the order.
-	@$(MAKE) test-one T=RunbookDrillIT ARGS="-Dvedette.drill.rounds=3 -Dvedette.drill.shards=2 -Dvedette.drill.seed=$(or $(SEED),2)"
-
-test-control-plane: ## Check the Raft log's size over 100,000 changes, and the control traffic of 1,000 simulated nodes; 3 min.
-	@$(MAKE) test-one T=ConsensusMemberIT ARGS=-Dvedette.raft.changes=100000
-	@$(MAKE) test-one T=ControlTrafficIT ARGS=-Dvedette.cluster.nodes=1000
-
-test-model: ## Check 1,000 seeded sequences of operator actions against a model; 5 min. SEED=42 replays one.
-	@$(MAKE) test-one T=OperatorActionsIT \
-		ARGS="$(if $(SEED),-Dvedette.model.seed=$(SEED) -Dvedette.model.sequences=1,-Dvedette.model.sequences=1000)"
-
-test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rounds of kill, partition and heal; 7 min.
-	@$(MAKE) test-one T=LeakSoakIT ARGS=-Dvedette.soak.starts=500
-	@$(MAKE) test-one T=FailoverSoakIT ARGS=-Dvedette.soak.rounds=100
-
-try-alerts: ## Check that each Prometheus alert rule fires. Needs Prometheus; 2 min.
-	promtool test rules examples/monitoring/*alerts-test.yml
-	examples/monitoring/try-alerts.py $(ARGS)
-
-sim: ## Run the Sentinel simulation: all 10,000 seeds, or one with a transcript (SEED=42).
-	$(MVN) -q -Dquick -pl sentinel-verticle -am test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false \
-		$(if $(SEED),-Dvedette.sim.seed=$(SEED))
-
-sim-controller: ## Simulate quorum mode and cluster mode: 10,000 seeds in 2 min, or one with a transcript (SEED=42).
-	@$(MAKE) test-one T=ControllerSimulationTest ARGS="$(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.controller.seeds=10000)"
-
-demo: ## Run a master, two replicas, three sentinels and the console until Ctrl-C.
-	bin/vedette demo
-
-clean: ## Delete the build output.
-	$(MVN) clean
-
-format: ## Format all Java sources.
-	$(MVN) spotless:apply
+##@ Benchmarks
 
 bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write the results page; 35 min.
 	bench/run summary --publish $(ARGS)

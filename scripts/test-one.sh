@@ -1,11 +1,12 @@
 #!/bin/sh
 # Builds the modules that a test class needs and runs it, without linters and AOT caches.
-# Usage: scripts/test-one.sh CLASS[#METHOD] [MAVEN_OPTION...]
+# Usage: scripts/test-one.sh CLASS[#METHOD][,CLASS...] [MAVEN_OPTION...]
 set -eu
 cd "$(dirname "$0")/.."
 
 selector=${1:-}
-class=${selector%%#*}
+# With a list, the first class selects the module and the kind of test.
+class=${selector%%[#,]*}
 modules=$(find . -name target -prune -o -path '*/src/test/java/*' -name "$class.java" -print | sed 's,^\./,,; s,/src/test/.*,,' \
   | sort -u | paste -s -d , -)
 case ${modules:+$class} in

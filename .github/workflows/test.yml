@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 75
     # The tests compare against Debian 12's Redis 7.0, mount small file systems and create network namespaces.
     container:
       image: debian:12

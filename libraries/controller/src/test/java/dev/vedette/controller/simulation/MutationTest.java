@@ -18,11 +18,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the simulation finds bugs: compiles a production class without one safeguard, and requires a seed that then fails. */
+@Tag("mutation")
 class MutationTest {
     private static final int SEEDS = Integer.getInteger("vedette.mutation.seeds", 10_000);
     private static final String CLASS_PATH = System.getProperty("java.class.path");
