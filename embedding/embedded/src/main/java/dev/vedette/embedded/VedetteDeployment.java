@@ -89,7 +89,8 @@ public interface VedetteDeployment extends AutoCloseable {
 
     /**
      * Returns the {@code quarkus.redis.*} properties for Quarkus. They use the sentinels or shards, if there are any. In a
-     * Quarkus test resource, they also replace the application's named clients, client types, credentials and TLS.
+     * Quarkus test resource, they also replace the application's named clients, client types, credentials and TLS,
+     * and every other property whose value is a Redis URL.
      */
     Map<String, String> quarkusProperties();
 

@@ -57,7 +57,7 @@ class ExamplesIT {
     @ParameterizedTest
     @ValueSource(strings = {"-Pboot3", "-P!boot3"})
     void springBootIgnoresTheApplicationsServers(String profile) throws IOException {
-        assertTotals(37, 0, build(Path.of("applications/spring-settings"), 25, "DECOY_URL", profile, "test"));
+        assertTotals(42, 0, build(Path.of("applications/spring-settings"), 25, "DECOY_URL", profile, "test"));
     }
 
     @Test

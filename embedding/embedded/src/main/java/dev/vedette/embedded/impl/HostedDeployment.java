@@ -188,7 +188,9 @@ public final class HostedDeployment implements VedetteDeployment {
         boolean hasUsers = options.getServerConfig().stream()
                 .flatMap(String::lines)
                 .anyMatch(line -> line.matches("(?i)\\s*(user|aclfile|requirepass)\\s.*"));
-        return QuarkusOverrides.of(clientSettings().quarkus(master()), QuarkusOverrides.configuredNames(), hasUsers);
+        VedetteNode master = master();
+        return QuarkusOverrides.of(
+                clientSettings().quarkus(master), QuarkusOverrides.configured(), master.uri(), hasUsers);
     }
 
     private ClientSettings clientSettings() {

@@ -10,6 +10,8 @@ import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.Map;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -47,5 +49,7 @@ class ClientsTest {
         assertEquals(1, unnamed.value(Long.class).incr("count"));
         assertEquals(2, sessions.value(Long.class).incr("count"));
         assertEquals(3, jobs.value(Long.class).incr("count"));
+        Config config = ConfigProvider.getConfig();
+        assertEquals(config.getValue("quarkus.redis.hosts", String.class), config.getValue("app.cache.url", String.class));
     }
 }

@@ -1,6 +1,7 @@
 package com.example;
 
 import io.lettuce.core.RedisClient;
+import java.util.Map;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
@@ -11,6 +12,7 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
@@ -28,6 +30,15 @@ class Application {
             + "org.redisson.spring.starter.RedissonAutoConfigurationV4";
 
     record Service(JedisPool pool) {}
+
+    record Tenants(Map<String, JedisPool> pools) {}
+
+    /** Initialized once, by the one case that uses it. */
+    static class Legacy {
+        static final JedisPool POOL = new JedisPool("127.0.0.1", legacyPort);
+    }
+
+    private static int legacyPort;
 
     @Bean
     ApplicationRunner countStarts(StringRedisTemplate template) {
@@ -52,6 +63,25 @@ class Application {
     @ConditionalOnProperty("own.pool-in-field")
     Service service(@Value("${own.pool-in-field}") int port) {
         return new Service(new JedisPool("127.0.0.1", port));
+    }
+
+    @Bean
+    @ConditionalOnProperty("own.pool-in-map")
+    Tenants tenants(@Value("${own.pool-in-map}") int port) {
+        return new Tenants(Map.of("first", new JedisPool("127.0.0.1", port)));
+    }
+
+    @Bean
+    @ConditionalOnProperty("own.pool-in-constant")
+    Legacy legacy(@Value("${own.pool-in-constant}") int port) {
+        legacyPort = port;
+        return new Legacy();
+    }
+
+    @Bean
+    @ConditionalOnProperty("own.cache-manager")
+    RedisCacheManager cacheManager(@Value("${own.cache-manager}") int port) {
+        return RedisCacheManager.create(new JedisConnectionFactory(new RedisStandaloneConfiguration("127.0.0.1", port)));
     }
 
     @Bean

@@ -42,6 +42,7 @@ class SingleServerTest extends SettingsFixture {
                 "own.redisson=redis://<decoy>",
                 "own.lettuce-factory=${~port};own.dynamic=<port>",
                 "own.jedis-factory=${app.redis.port};app.redis.host=127.0.0.1;app.redis.port=<port>",
+                "own.jedis-factory=${app.redis.port:<port>};app.redis.hostname=127.0.0.1",
                 "own.pool-in-field=${vedette.port};own.lettuce=${spring.redis.port:<port>}",
                 "own.lettuce=<port>;vedette.allowed-servers=<decoy>"
             })
@@ -63,9 +64,10 @@ class SingleServerTest extends SettingsFixture {
         assertUsesTheDeployment(REDISSON + "spring.redis.redisson.file=" + file.toUri(), 2);
     }
 
-    @Test
-    void keepsAUserThatTheDeploymentHas() throws IOException {
-        assertFailsAtStart("~username=reader;~password=secret", "NOPERM");
+    @ParameterizedTest
+    @ValueSource(strings = {"~username=reader;~password=secret", "~url=redis://reader:secret@<decoy>"})
+    void keepsAUserThatTheDeploymentHas(String settings) throws IOException {
+        assertFailsAtStart(settings, "NOPERM");
     }
 
     @Test
@@ -74,7 +76,11 @@ class SingleServerTest extends SettingsFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lettuce-factory", "jedis-factory", "pool-in-field", "lettuce", "redisson"})
+    @ValueSource(
+            strings = {
+                "lettuce-factory", "jedis-factory", "pool-in-field", "pool-in-map", "pool-in-constant", "cache-manager",
+                "lettuce", "redisson"
+            })
     void refusesABeanThatPointsElsewhere(String bean) throws IOException {
         assertFailsAtStart("own." + bean + "=<port>", "uses the Redis server <decoy>");
     }

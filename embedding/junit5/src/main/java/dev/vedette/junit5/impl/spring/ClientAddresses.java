@@ -1,7 +1,9 @@
 package dev.vedette.junit5.impl.spring;
 
+import dev.vedette.embedded.impl.RedisUrl;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,20 +17,23 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the servers of the Redis clients that a bean is, or holds in a field. It reads fields because most clients have
- * no getter for their address, and so that it never opens a connection or calls a mock.
+ * Finds the servers of the Redis clients that a bean is, or holds in a field or in a field's collection or map. It reads
+ * fields because most clients have no getter for their address, and so that it never opens a connection or calls a mock.
  */
 final class ClientAddresses {
 
     private static final List<String> CLIENT_CLASSES = List.of(
+            "org.springframework.data.redis.cache.",
             "org.springframework.data.redis.connection.",
             "org.springframework.data.redis.core.RedisTemplate",
+            "org.springframework.data.redis.core.StringRedisTemplate",
             "org.springframework.data.redis.core.ReactiveRedisTemplate",
             "redis.clients.jedis.",
             "io.lettuce.core.RedisClient",
             "io.lettuce.core.RedisURI",
             "io.lettuce.core.cluster.RedisClusterClient",
             "org.redisson.Redisson",
+            "org.redisson.api.Redisson",
             "org.redisson.config.");
 
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -42,9 +47,33 @@ final class ClientAddresses {
         if (isClient(bean)) {
             search.visit(bean);
         } else {
-            fields(bean).values().stream().filter(ClientAddresses::isClient).forEach(search::visit);
+            // A static field that is not final may still hold a client of an earlier context.
+            for (Field field : accessibleFields(bean)) {
+                if (!Modifier.isStatic(field.getModifiers()) || Modifier.isFinal(field.getModifiers())) {
+                    search.visitField(field, ReflectionUtils.getField(field, bean));
+                }
+            }
         }
         return search.addresses;
+    }
+
+    private void visitField(Field field, @Nullable Object value) {
+        if (value != null && isClient(value)) {
+            visit(value);
+        } else if (value instanceof Map<?, ?> map && isDeclaredToHoldClients(field)) {
+            visit(new ArrayList<>(map.values()));
+        } else if (value instanceof Collection<?> && isDeclaredToHoldClients(field)) {
+            visit(value);
+        }
+    }
+
+    /** Other collections are not read, because they may be large, lazy or in use by another thread. */
+    private static boolean isDeclaredToHoldClients(Field field) {
+        try {
+            return CLIENT_CLASSES.stream().anyMatch(field.getGenericType().getTypeName()::contains);
+        } catch (TypeNotPresentException | NoClassDefFoundError optionalDependency) {
+            return false;
+        }
     }
 
     private static boolean isClient(Object object) {
@@ -87,14 +116,20 @@ final class ClientAddresses {
     /** Returns the accessible instance fields that are not null. */
     private static Map<String, Object> fields(Object object) {
         Map<String, Object> values = new HashMap<>();
-        for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
-            for (Field field : declaredFields(type)) {
-                if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
-                    values.computeIfAbsent(field.getName(), name -> ReflectionUtils.getField(field, object));
-                }
+        for (Field field : accessibleFields(object)) {
+            if (!Modifier.isStatic(field.getModifiers())) {
+                values.computeIfAbsent(field.getName(), name -> ReflectionUtils.getField(field, object));
             }
         }
         return values;
+    }
+
+    private static List<Field> accessibleFields(Object object) {
+        List<Field> fields = new ArrayList<>();
+        for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
+            Arrays.stream(declaredFields(type)).filter(Field::trySetAccessible).forEach(fields::add);
+        }
+        return fields;
     }
 
     private static Field[] declaredFields(Class<?> type) {

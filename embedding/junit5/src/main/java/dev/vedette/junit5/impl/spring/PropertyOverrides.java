@@ -1,6 +1,7 @@
 package dev.vedette.junit5.impl.spring;
 
 import dev.vedette.embedded.VedetteNode;
+import dev.vedette.embedded.impl.RedisUrl;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,7 @@ final class PropertyOverrides {
     /** Spring Boot 2's prefix, which many applications still read with {@code @Value}. */
     private static final String LEGACY_PREFIX = "spring.redis.";
 
-    private static final Pattern HOST = Pattern.compile("(.*redis(?:son)?[.-](?:.*[.-])?)host");
+    private static final Pattern HOST = Pattern.compile("(.*redis(?:son)?[.-](?:.*[.-])?)host(?:-?name)?");
 
     private final Target target;
     private final ApplicationSettings settings;
@@ -39,10 +40,14 @@ final class PropertyOverrides {
         Set<String> names = settings.names();
         for (String name : names) {
             Matcher host = HOST.matcher(canonical(name));
-            if (host.matches()
-                    && settings.has(host.group(1) + "port")
-                    && isForeign(settings.get(name) + ":" + settings.get(host.group(1) + "port"))) {
+            if (host.matches() && isForeign(settings.get(name) + ":" + port(host.group(1)))) {
                 replaceGroup(host.group(1));
+                values.put(host.group(), target.master().host());
+                if (!name.equals(canonical(name))) {
+                    values.put(
+                            name.replaceFirst("HOST(NAME)?$", "PORT"),
+                            target.master().port());
+                }
             }
             Optional.ofNullable(settings.get(name))
                     .flatMap(RedisUrl::parse)
@@ -86,6 +91,10 @@ final class PropertyOverrides {
     /** Converts the name of an environment variable to that of its property. */
     private static String canonical(String name) {
         return name.matches("[A-Z0-9_]+") ? name.toLowerCase(Locale.ROOT).replace('_', '.') : name;
+    }
+
+    private String port(String prefix) {
+        return Objects.requireNonNullElse(settings.get(prefix + "port"), "6379");
     }
 
     private boolean isForeign(String address) {

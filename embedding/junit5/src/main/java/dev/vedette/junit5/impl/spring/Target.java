@@ -2,6 +2,7 @@ package dev.vedette.junit5.impl.spring;
 
 import dev.vedette.embedded.VedetteDeployment;
 import dev.vedette.embedded.VedetteNode;
+import dev.vedette.embedded.impl.RedisUrl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,11 @@ record Target(
         boolean cluster = own.containsKey(PREFIX + "cluster.nodes");
         String username = settings.get(PREFIX + "username");
         String password = own.get(PREFIX + "password");
+        Optional<RedisUrl> url =
+                Optional.ofNullable(settings.get(PREFIX + "url")).flatMap(RedisUrl::parse);
         NodeCredentials login = Stream.of(
+                        url.map(parsed -> new NodeCredentials(parsed.username(), parsed.password()))
+                                .orElse(NodeCredentials.NONE),
                         new NodeCredentials(username, settings.get(PREFIX + "password")),
                         new NodeCredentials(username, password))
                 .filter(candidate -> candidate.isAcceptedBy(master))
@@ -36,7 +41,7 @@ record Target(
         if (deployment.sentinels().stream().limit(1).noneMatch(sentinelLogin::isAcceptedBy)) {
             sentinelLogin = NodeCredentials.NONE;
         }
-        int database = cluster ? 0 : configuredDatabase(settings);
+        int database = cluster ? 0 : configuredDatabase(url, settings);
         if (database != 0
                 && login.reply(master, List.of("SELECT", Integer.toString(database)))
                         .startsWith("-ERR")) {
@@ -47,10 +52,8 @@ record Target(
         return new Target(deployment, master, cluster, login, sentinelLogin, database);
     }
 
-    private static int configuredDatabase(ApplicationSettings settings) {
-        return Optional.ofNullable(settings.get(PREFIX + "url"))
-                .flatMap(RedisUrl::parse)
-                .flatMap(RedisUrl::database)
+    private static int configuredDatabase(Optional<RedisUrl> url, ApplicationSettings settings) {
+        return url.flatMap(RedisUrl::database)
                 .or(() -> Optional.ofNullable(settings.get(PREFIX + "database"))
                         .map(number -> Integer.valueOf(number.strip())))
                 .orElse(0);
