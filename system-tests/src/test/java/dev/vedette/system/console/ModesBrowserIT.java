@@ -178,6 +178,12 @@ class ModesBrowserIT {
             target.clientUnpause();
         }
         awaitDone("remove-shard");
+        assertEquals(
+                100,
+                cluster.console()
+                        .expect(200, "cluster/job", masters.getLast().address())
+                        .getJsonObject("job")
+                        .getInteger("percent"));
         browser.awaitText("#headline", "Spare nodes");
         awaitHealthy();
         browser.awaitText(".cluster", "2 shards");

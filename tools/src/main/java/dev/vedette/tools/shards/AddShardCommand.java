@@ -38,7 +38,7 @@ final class AddShardCommand extends ClusterTool {
         NodeAddress master = NodeAddress.parse(newMaster);
         List<NodeAddress> replicas = NodeAddress.parse(newReplicas);
         Layout layout = nodes.layout(NodeAddress.parse(seed));
-        Resharding resharding = new Resharding(nodes, layout, options, out);
+        Resharding resharding = new Resharding(nodes, layout, options, out, reporters.apply(out));
         Formation formation = new Formation(nodes);
         Member leader = formation.inspect(master, layout);
         if (!leader.isMaster()) {

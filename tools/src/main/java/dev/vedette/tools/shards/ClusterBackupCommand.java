@@ -40,7 +40,7 @@ final class ClusterBackupCommand extends ClusterTool {
         Instant created = Instant.now();
         try (Staging staging = Staging.in(DurableFiles.parent(destination), "backup")) {
             Path directory = Files.createDirectory(staging.file("partial"));
-            List<BackupManifest.Part> parts = download(nodes, source.masters(), directory, out);
+            List<BackupManifest.Part> parts = download(nodes, source.masters(), directory, reporters.apply(out));
             source.requireUnchanged();
             Path manifest = directory.resolve(BackupManifest.FILE_NAME);
             Files.writeString(manifest, new BackupManifest(parts).toJson(created));
@@ -56,7 +56,7 @@ final class ClusterBackupCommand extends ClusterTool {
 
     /** Starts all snapshots together, so that their snapshot points are close. */
     private static List<BackupManifest.Part> download(
-            NodeConnections nodes, List<Member> masters, Path directory, PrintWriter out) throws ToolException {
+            NodeConnections nodes, List<Member> masters, Path directory, Reporter reporter) throws ToolException {
         List<Background<BackupManifest.Part>> downloads = new ArrayList<>();
         for (Member master : masters) {
             Path file = directory.resolve("shard-" + (downloads.size() + 1) + ".rdb");
@@ -68,7 +68,6 @@ final class ClusterBackupCommand extends ClusterTool {
                 return new BackupManifest.Part(file, master.slots(), Files.size(file));
             }));
         }
-        ProgressBar bar = new ProgressBar(out);
         try {
             for (int done = 0; done < downloads.size(); ) {
                 nodes.pause(POLL_MILLIS);
@@ -76,10 +75,10 @@ final class ClusterBackupCommand extends ClusterTool {
                 for (Background<BackupManifest.Part> download : downloads) {
                     done += download.isDone() ? 1 : 0;
                 }
-                bar.show(done, downloads.size(), done + "/" + downloads.size() + " shards");
+                reporter.progress(done, downloads.size(), "shards");
             }
         } finally {
-            bar.end();
+            reporter.progressEnded();
         }
         return downloads.stream().map(Background::result).toList();
     }

@@ -21,9 +21,21 @@ import picocli.CommandLine;
  */
 public record ClusterOperation(String name, String seed, List<String> arguments, CredentialOptions credentials) {
 
+    private record Callbacks(Consumer<PlannedTransfer> transfers, IntConsumer percentages) implements Reporter {
+        @Override
+        public void plan(List<PlannedTransfer> planned) {
+            planned.forEach(transfers);
+        }
+
+        @Override
+        public void progress(long done, long total, String unit) {
+            percentages.accept(Math.clamp(100 * done / total, 0, 100));
+        }
+    }
+
     /** Checks and plans the operation, and changes nothing. */
     public void preview(Consumer<PlannedTransfer> transfers, Consumer<String> notes) throws ToolException {
-        PrintWriter out = new PrintWriter(new ToolOutput(transfers, percent -> {}, notes));
+        PrintWriter out = new PrintWriter(new LineWriter(notes));
         try (NodeConnections nodes = new NodeConnections(credentials, out)) {
             if (name.equals("backup")) {
                 for (Member master :
@@ -36,19 +48,21 @@ public record ClusterOperation(String name, String seed, List<String> arguments,
                             Table.slots(master.slots())));
                 }
             } else {
-                command(List.of("--dry-run")).run(nodes, out);
+                command(List.of("--dry-run"), new Callbacks(transfers, percent -> {}))
+                        .run(nodes, out);
             }
         }
     }
 
     /** Runs the operation and returns its exit status. */
     public int run(IntConsumer percentages, Consumer<String> notes) throws ToolException {
-        PrintWriter out = new PrintWriter(new ToolOutput(transfer -> {}, percentages, notes));
+        PrintWriter out = new PrintWriter(new LineWriter(notes));
         try (NodeConnections nodes = new NodeConnections(credentials, out)) {
             if (name.equals("backup")) {
                 createParent(Path.of(arguments.getFirst()));
             }
-            return command(List.of()).run(nodes, out);
+            return command(List.of(), new Callbacks(transfer -> {}, percentages))
+                    .run(nodes, out);
         }
     }
 
@@ -60,7 +74,7 @@ public record ClusterOperation(String name, String seed, List<String> arguments,
         }
     }
 
-    private ClusterTool command(List<String> options) {
+    private ClusterTool command(List<String> options, Reporter reporter) {
         ClusterTool tool = switch (name) {
             case "rebalance" -> new RebalanceCommand();
             case "add-shard" -> new AddShardCommand();
@@ -72,6 +86,7 @@ public record ClusterOperation(String name, String seed, List<String> arguments,
         all.addAll(List.of("--", seed));
         all.addAll(arguments);
         new CommandLine(tool).setExpandAtFiles(false).parseArgs(all.toArray(String[]::new));
+        tool.reporters = out -> reporter;
         return tool;
     }
 }

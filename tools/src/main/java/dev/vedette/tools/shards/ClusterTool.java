@@ -5,6 +5,7 @@ import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
 import java.io.PrintWriter;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,6 +36,9 @@ abstract class ClusterTool extends Tool {
 
     /** Receives the libraries' warnings. */
     System.Logger log = System.getLogger("vedette");
+
+    /** Creates the receiver of plans and progress, given the command's output. */
+    Function<PrintWriter, Reporter> reporters = TextReporter::new;
 
     /** Runs the command and returns its exit status. */
     abstract int run(NodeConnections nodes, PrintWriter out) throws ToolException;

@@ -43,7 +43,7 @@ final class RebalanceCommand extends ClusterTool {
                     "the weight of " + weight.getKey() + " must be between 0 and 1000000");
             byMaster.put(layout.masterOf(layout.find(weight.getKey()).id()).id(), weight.getValue());
         }
-        Resharding resharding = new Resharding(nodes, layout, options, out);
+        Resharding resharding = new Resharding(nodes, layout, options, out, reporters.apply(out));
         List<Rebalancing.Move> moves = resharding.plan(resharding.shares(byMaster), Map.of());
         if (!resharding.stopsAfterPlan()) {
             resharding.perform(moves);

@@ -67,7 +67,7 @@ final class ReconcileCommand extends ClusterTool {
         forgetReplaced(nodes, cluster, servers);
         form(nodes, seed, servers, shards, out);
         if (!withoutMoves) {
-            Resharding resharding = new Resharding(nodes, nodes.layout(seed), options, out);
+            Resharding resharding = new Resharding(nodes, nodes.layout(seed), options, out, reporters.apply(out));
             resharding.perform(resharding.plan(resharding.shares(Map.of()), Map.of()));
         }
         out.println("The cluster has " + Table.count(shards.size(), "shard") + " on "

@@ -36,7 +36,7 @@ final class RemoveShardCommand extends ClusterTool {
                 .filter(other -> !other.id().equals(master.id()))
                 .findFirst()
                 .orElseThrow(() -> ToolException.refused("no other shard owns slots; add one first"));
-        Resharding resharding = new Resharding(nodes, layout, options, out);
+        Resharding resharding = new Resharding(nodes, layout, options, out, reporters.apply(out));
         out.println("Shard to remove: "
                 + nodesOf(layout, master).reversed().stream()
                         .map(Member::toString)

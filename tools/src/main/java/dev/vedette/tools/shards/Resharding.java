@@ -6,13 +6,14 @@ import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Prints and performs slot moves, one atomic migration at a time. */
+/** Plans and performs slot moves, one atomic migration at a time. */
 final class Resharding {
 
     /** The options of the commands that move slots. */
@@ -33,19 +34,20 @@ final class Resharding {
     private final NodeConnections nodes;
     private final Options options;
     private final PrintWriter out;
-    private final ProgressBar bar;
+    private final Reporter reporter;
     private Layout layout;
     private int slotsMoved;
     private int slotsTotal;
 
     /** Throws unless the cluster is in a state in which slots can be moved. */
-    Resharding(NodeConnections nodes, Layout layout, Options options, PrintWriter out) throws ToolException {
+    Resharding(NodeConnections nodes, Layout layout, Options options, PrintWriter out, Reporter reporter)
+            throws ToolException {
         CredentialOptions.require(options.batchSlots > 0, "--batch must be positive");
         this.nodes = nodes;
         this.layout = layout;
         this.options = options;
         this.out = out;
-        this.bar = new ProgressBar(out);
+        this.reporter = reporter;
         StableCluster.require(nodes, layout);
     }
 
@@ -59,7 +61,7 @@ final class Resharding {
     }
 
     /**
-     * Plans the moves and prints them.
+     * Plans the moves and reports them.
      *
      * @param outsiders the addresses, by node id, of masters that have not joined yet
      */
@@ -73,25 +75,27 @@ final class Resharding {
             out.println("No slots need to move.");
             return moves;
         }
-        Table table = new Table("FROM", "TO", "SLOTS", "KEYS", "RANGES");
+        List<PlannedTransfer> transfers = new ArrayList<>();
         for (Rebalancing.Move move : moves) {
             NodeAddress source = layout.masterOf(move.sourceId()).address();
             NodeAddress outsider = outsiders.get(move.targetId());
-            table.add(
-                    source,
-                    outsider == null ? layout.masterOf(move.targetId()) : outsider,
+            NodeAddress target =
+                    outsider == null ? layout.masterOf(move.targetId()).address() : outsider;
+            transfers.add(new PlannedTransfer(
+                    source.toString(),
+                    target.toString(),
                     move.slots().size(),
                     nodes.keysIn(source, move.slots()),
-                    Table.slots(move.slots()));
+                    Table.slots(move.slots())));
         }
-        table.print(out);
+        reporter.plan(transfers);
         return moves;
     }
 
-    /** Returns true for a dry run, and prints a line about it. */
+    /** Returns true for a dry run, and reports its end. */
     boolean stopsAfterPlan() {
         if (options.dryRun) {
-            out.println("Dry run: nothing was changed.");
+            reporter.dryRunEnded();
         }
         return options.dryRun;
     }
@@ -113,7 +117,7 @@ final class Resharding {
             throw ToolException.failed(failure.getMessage() + System.lineSeparator() + slotsMoved + " of " + slotsTotal
                     + " slots have moved, and none is half moved. Run the command again to continue.");
         } finally {
-            bar.end();
+            reporter.progressEnded();
         }
         out.printf(
                 Locale.ROOT,
@@ -200,7 +204,6 @@ final class Resharding {
     }
 
     private void show(long slotsOfThisMove) {
-        long done = slotsMoved + slotsOfThisMove;
-        bar.show(done, slotsTotal, done + "/" + slotsTotal + " slots");
+        reporter.progress(slotsMoved + slotsOfThisMove, slotsTotal, "slots");
     }
 }
