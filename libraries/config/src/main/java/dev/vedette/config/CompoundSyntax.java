@@ -247,7 +247,10 @@ public sealed interface CompoundSyntax extends Syntax {
             if (value.equals(defaultValue)) {
                 return List.of();
             }
-            String addresses = words(value);
+            String addresses = String.join(
+                    " ",
+                    ((List<?>) value)
+                            .stream().map(each -> Quoting.word((String) each)).toList());
             return List.of(new RewriteLine(name + " " + (addresses.isEmpty() ? "\"\"" : addresses), true));
         }
     }
@@ -283,14 +286,18 @@ public sealed interface CompoundSyntax extends Syntax {
 
         @Override
         public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
-            return ((Master) value).host() == null
+            Master master = (Master) value;
+            String host = master.host();
+            return host == null
                     ? List.of()
-                    : List.of(new RewriteLine(name + " " + show(value), true));
+                    : List.of(new RewriteLine(name + " " + Quoting.word(host) + " " + master.port(), true));
         }
 
         @Override
         public List<String> override(String name, Object value, Object defaultValue) {
-            return List.of(name + " " + (value.equals(NONE) ? "no one" : show(value)));
+            return value.equals(NONE)
+                    ? List.of(name + " no one")
+                    : CompoundSyntax.super.override(name, value, defaultValue);
         }
     }
 

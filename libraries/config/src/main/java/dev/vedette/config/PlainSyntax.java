@@ -233,18 +233,18 @@ sealed interface PlainSyntax extends Syntax {
             return List.of(new RewriteLine(name + " " + text, !value.equals(defaultValue)));
         }
 
-        /** Formats a size with the largest of gb, mb and kb that represents it exactly, or as plain bytes. */
+        /** Formats an unsigned size with the largest of gb, mb and kb that represents it exactly, or as plain bytes. */
         static String bytesWithUnit(long bytes) {
             if (bytes != 0 && bytes % (1L << 30) == 0) {
-                return (bytes >> 30) + "gb";
+                return (bytes >>> 30) + "gb";
             }
             if (bytes != 0 && bytes % (1L << 20) == 0) {
-                return (bytes >> 20) + "mb";
+                return (bytes >>> 20) + "mb";
             }
             if (bytes != 0 && bytes % (1L << 10) == 0) {
-                return (bytes >> 10) + "kb";
+                return (bytes >>> 10) + "kb";
             }
-            return Long.toString(bytes);
+            return Long.toUnsignedString(bytes);
         }
 
         /**
