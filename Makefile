@@ -3,7 +3,7 @@ MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 # `make test` runs these random tests with their first seeds only, and `make test-long` with all.
-SHORT_ROUNDS = -Dvedette.cuts=250 -Dvedette.model.sequences=20
+SHORT_ROUNDS = -Dvedette.sim.seeds=2000 -Dvedette.cuts=250 -Dvedette.model.sequences=20
 
 .PHONY: test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
@@ -27,7 +27,7 @@ test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. 
 
 test: tools ## Run all that CI requires: every check and test, with one short round of the fault tests.
 	@$(MAKE) --no-print-directory lint test-checker
-	$(MVN) -T 2 verify $(SHORT_ROUNDS) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
+	$(MVN) -T 2 verify -Dvedette.caches.options=--quick $(SHORT_ROUNDS) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
 	@$(MAKE) --no-print-directory test-history-round test-times
 	@[ "$$(id -u)" = 0 ] || echo "NOT RUN: the tests that mount file systems or create network namespaces. They need root." >&2
 

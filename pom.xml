@@ -67,6 +67,8 @@
     <jspecify.version>1.0.1</jspecify.version>
     <!-- If above 0, integration tests start their servers with this many io-threads and use them regardless of load. -->
     <vedette.io.threads>0</vedette.io.threads>
+    <!-- More options for `vedette caches`, which builds the AOT caches. `make test` selects the quick training. -->
+    <vedette.caches.options/>
     <!-- JVM flags for running Vedette on JDK 25 without warnings on stderr. The scripts in bin/ use the same list. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-modules=java.se --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</jvm.flags>
     <!-- Most test JVMs are short-lived or mostly wait, so the optimizing compiler only costs CPU. A module can clear unit.test.jit. -->

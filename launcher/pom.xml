@@ -153,7 +153,7 @@
                   <executable>sh</executable>
                   <arguments>
                     <argument>-c</argument>
-                    <argument>exec "$(../scripts/jdk25.sh)/bin/java" -cp target/dist/lib/launcher.jar dev.vedette.launcher.VedetteMain caches --wait --together 3</argument>
+                    <argument>exec "$(../scripts/jdk25.sh)/bin/java" -cp target/dist/lib/launcher.jar dev.vedette.launcher.VedetteMain caches --wait --together 3 ${vedette.caches.options}</argument>
                   </arguments>
                 </configuration>
               </execution>

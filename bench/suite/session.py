@@ -52,7 +52,7 @@ def run(cases: Sequence[str], plan: Plan, programs: Sequence[Program], output: P
         machine=report.machine(), java=report.first_line(os.path.join(report.java_home(), "bin", "java"), "--version"),
         versions={program.name: program.version for program in programs}, plan=plan.name, scale=plan.scale, warm_up=plan.warm_up)
     if not results.built:
-        print("Warning: the build is older than the sources or has no AOT cache. `make build` fixes that.", flush=True)
+        print("Warning: the build is older than the sources or has no fully trained AOT cache. `make build` fixes that.", flush=True)
     with contextlib.closing(Pool(programs, servers_needed(cases), plan.warm_up)) as pool:
         for name, section in SECTIONS.items():
             selected = [case for case in section.cases if case in cases]

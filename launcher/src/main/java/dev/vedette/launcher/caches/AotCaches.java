@@ -46,6 +46,7 @@ final class AotCaches {
 
     private final Path lib;
     private final Path caches;
+    private final boolean quick;
     private final PrintStream out;
     /** Guarded by {@code this}. Once set, no process is started and no failure is recorded. */
     private boolean aborted;
@@ -54,11 +55,13 @@ final class AotCaches {
      * Creates a builder.
      *
      * @param lib the installation's jar directory
+     * @param quick whether to train only for a fast start, without useful JIT profiles
      * @param out receives one line per cache
      */
-    AotCaches(Path lib, PrintStream out) {
+    AotCaches(Path lib, boolean quick, PrintStream out) {
         this.lib = lib;
         this.caches = lib.resolve("aot");
+        this.quick = quick;
         this.out = out;
     }
 
@@ -85,8 +88,9 @@ final class AotCaches {
                 return false;
             }
             removeOutdated();
-            List<Kind> missing =
-                    kinds.stream().filter(kind -> !Files.exists(cache(kind))).toList();
+            List<Kind> missing = kinds.stream()
+                    .filter(kind -> !Files.exists(cache(kind)) || (!quick && Files.exists(quickMarker(kind))))
+                    .toList();
             if (missing.isEmpty()) {
                 out.println("The AOT caches are up to date.");
                 return true;
@@ -115,8 +119,8 @@ final class AotCaches {
     }
 
     private boolean make(List<Kind> kinds, int together, Path work) throws IOException, InterruptedException {
-        TrainingWorkload workloads =
-                new TrainingWorkload(work, (kind, javaOptions, arguments) -> start(work, kind, javaOptions, arguments));
+        TrainingWorkload workloads = new TrainingWorkload(
+                work, quick, (kind, javaOptions, arguments) -> start(work, kind, javaOptions, arguments));
         List<Callable<Boolean>> trainings = new ArrayList<>();
         for (Kind kind : kinds) {
             TrainingWorkload.Training training = workloads.of(kind);
@@ -156,8 +160,14 @@ final class AotCaches {
                 out.println("Discarded the AOT cache " + kind + ": the training was killed or the jars have changed.");
                 return false;
             }
+            if (quick) {
+                Files.writeString(quickMarker(kind), "");
+            }
             // Rename atomically: a process may start at any time, and running ones have the old file mapped.
             move(unfinished, cache(kind));
+            if (!quick) {
+                Files.deleteIfExists(quickMarker(kind));
+            }
             Files.deleteIfExists(failure(kind));
             out.println("AOT cache " + kind + ": " + (Files.size(cache(kind)) >> 20) + " MiB, built in "
                     + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s");
@@ -185,6 +195,11 @@ final class AotCaches {
         return caches.resolve(kind + ".aot");
     }
 
+    /** Returns the marker of a cache from a quick training run. */
+    private Path quickMarker(Kind kind) {
+        return caches.resolve(kind + ".quick");
+    }
+
     /** Returns the failure marker. While it exists, the scripts in bin/ do not retry automatically. */
     private Path failure(Kind kind) {
         return caches.resolve(kind + ".failed");
@@ -204,6 +219,9 @@ final class AotCaches {
         kind.options().forEach(options -> command.add("@" + lib.resolve("jvm/" + options + ".options")));
         command.add("-Djava.library.path=" + lib.resolve("native"));
         command.add("-Djava.security.properties=" + lib.resolve("jvm/security.properties"));
+        if (quick) {
+            command.add("-XX:TieredStopAtLevel=1");
+        }
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", lib.resolve("launcher.jar").toString(), kind.mainClass()));
         command.addAll(arguments);
@@ -223,7 +241,7 @@ final class AotCaches {
             }
         }
         if (!isCurrent()) {
-            for (String ending : List.of(".aot", ".failed")) {
+            for (String ending : List.of(".aot", ".failed", ".quick")) {
                 for (Path outdated : files(caches, ending)) {
                     Files.delete(outdated);
                 }

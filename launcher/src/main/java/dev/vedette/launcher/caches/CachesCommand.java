@@ -42,6 +42,13 @@ public final class CachesCommand implements Callable<Integer> {
             description = "If another process is building caches, wait for it and then build the rest.")
     private boolean wait;
 
+    @Option(
+            names = "--quick",
+            description =
+                    "Train briefly and without the optimizing compiler, for tests. Programs start fast but warm up"
+                            + " more slowly. The next run without this option replaces these caches.")
+    private boolean quick;
+
     private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 
     /** Instantiated by picocli. */
@@ -50,7 +57,7 @@ public final class CachesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try {
-            new AotCaches(AotCaches.installedLib(), out)
+            new AotCaches(AotCaches.installedLib(), quick, out)
                     .make(kinds.isEmpty() ? EnumSet.allOf(Kind.class) : kinds, Math.max(1, together), wait);
             return 0;
         } catch (IOException e) {

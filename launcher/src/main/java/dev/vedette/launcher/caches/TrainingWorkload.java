@@ -14,10 +14,12 @@ import java.util.concurrent.TimeUnit;
  * the hot paths heavily.
  *
  * @param directory the directory for configuration files and data
+ * @param quick whether to run the hot paths only long enough to load their classes
  */
-record TrainingWorkload(Path directory, Starter start) {
+record TrainingWorkload(Path directory, boolean quick, Starter start) {
 
-    private static final int WORK_BATCHES = 10_000;
+    private static final int FULL_BATCHES = 10_000;
+    private static final int QUICK_BATCHES = 100;
 
     /** A training run: the process is started with {@code arguments}, and then the workload drives it. */
     record Training(Kind kind, List<String> arguments, Workload workload) {}
@@ -44,6 +46,10 @@ record TrainingWorkload(Path directory, Starter start) {
         };
     }
 
+    private int batches() {
+        return quick ? QUICK_BATCHES : FULL_BATCHES;
+    }
+
     static void end(Process process) throws InterruptedException {
         process.destroy();
         process.waitFor(10, TimeUnit.SECONDS);
@@ -64,7 +70,7 @@ record TrainingWorkload(Path directory, Starter start) {
             Process other = startServer(otherArguments);
             try {
                 TrainingClient.awaitPong(other, otherPort);
-                TrainingClient.work(port, WORK_BATCHES);
+                TrainingClient.work(port, batches());
                 swapRoles(port, otherPort);
                 swapRoles(otherPort, port);
                 exerciseRoleChanges(port);
@@ -79,23 +85,23 @@ record TrainingWorkload(Path directory, Starter start) {
     }
 
     /** Exercises the hot paths, so that the cache holds their profiles and the JIT compiles them early (JEP 515). */
-    private static void exerciseHotPaths(int port) throws IOException, InterruptedException {
+    private void exerciseHotPaths(int port) throws IOException, InterruptedException {
         TrainingClient.send(port, "DEBUG POPULATE " + TrainingClient.WORK_KEYS + " key 100");
-        TrainingClient.work(port, WORK_BATCHES);
+        TrainingClient.work(port, batches());
         TrainingClient.send(port, "BGSAVE");
-        TrainingClient.work(port, WORK_BATCHES);
+        TrainingClient.work(port, batches());
         TimeUnit.MILLISECONDS.sleep(1000);
         TrainingClient.send(port, "DEBUG RELOAD");
-        TrainingClient.workOnCollections(port, 3 * WORK_BATCHES);
+        TrainingClient.workOnCollections(port, 3 * batches());
     }
 
     /** Makes the server do a full sync as a replica and then apply the replication stream. It stays a replica. */
-    private static void exerciseReplica(int port, int masterPort) throws IOException, InterruptedException {
+    private void exerciseReplica(int port, int masterPort) throws IOException, InterruptedException {
         TrainingClient.send(masterPort, "REPLICAOF NO ONE");
         for (int i = 0; i < 2; i++) {
             TrainingClient.send(port, "REPLICAOF NO ONE", "SET own " + i, "REPLICAOF 127.0.0.1 " + masterPort);
             TrainingClient.awaitLink(port);
-            TrainingClient.work(masterPort, WORK_BATCHES);
+            TrainingClient.work(masterPort, batches());
         }
     }
 
