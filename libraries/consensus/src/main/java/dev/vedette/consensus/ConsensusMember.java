@@ -15,6 +15,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ public final class ConsensusMember implements Log {
     private final Workers workers;
     private final Lifecycle lifecycle;
     private final AtomicBoolean refreshQueued = new AtomicBoolean();
+    private final Map<Buffer, Future<Buffer>> uncommitted = new HashMap<>();
     private Runnable changed = () -> {};
     private @Nullable String suspension;
     private String address = "";
@@ -252,7 +254,12 @@ public final class ConsensusMember implements Log {
         if (kind == Kind.PROPOSE) {
             // An entry that cannot be parsed would stop every voter.
             var _ = Payloads.read(payload, MapChange.class);
-            return workers.await(() -> replica.propose(payload));
+            // Every voter repeats an open proposal. Appending each repeat would slow a busy leader down further.
+            Future<Buffer> verdict =
+                    uncommitted.computeIfAbsent(payload, _ -> workers.await(() -> replica.propose(payload)));
+            verdict.timeout(requestTimeoutMs, TimeUnit.MILLISECONDS)
+                    .onComplete(_ -> uncommitted.remove(payload, verdict));
+            return verdict;
         }
         if (changingVoters) {
             throw new ConsensusException("another change of the voters is in progress");

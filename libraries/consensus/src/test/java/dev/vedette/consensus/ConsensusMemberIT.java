@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.controller.Verdict;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus.Role;
 import dev.vedette.testkit.Eventually;
@@ -65,6 +66,17 @@ class ConsensusMemberIT {
         assertEquals(
                 "Slot 0 is already busy",
                 group.call(follower, member -> member.propose(addSlot(0))).refusal());
+
+        // A repeat of an uncommitted change shares its log entry, so it is not refused as "already busy".
+        assertEquals(
+                List.of(true, true),
+                group
+                        .call(leader, member -> Future.all(member.propose(addSlot(7)), member.propose(addSlot(7))))
+                        .<Verdict>list()
+                        .stream()
+                        .map(verdict -> verdict.refusal() == null)
+                        .toList());
+        group.commit(follower, new MapChange.DeleteSlots(SlotSet.of(7, 7)));
 
         group.isolate(leader);
         assertFails(
