@@ -3,9 +3,12 @@ package dev.vedette.system.resharding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
+import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
+import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
@@ -16,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code vedette restore} into a running server with a replica. The drill covers quorum groups and clusters. */
+/** {@code vedette restore} into a running server and a Sentinel group. The drill covers quorum groups and clusters. */
 class OnlineRestoreIT {
 
     @TempDir
@@ -66,6 +69,53 @@ class OnlineRestoreIT {
                 assertEquals(digest, TestClient.text(replica.port(), "DEBUG", "DIGEST"));
                 assertEquals("1", client.text("FCALL", "one", "0"));
                 assertEquals("0", master.info("persistence", "rdb_changes_since_last_save"));
+            }
+        }
+    }
+
+    @Test
+    void waitsForADisconnectedReplicaOfASentinelGroupAndNamesOneThatIsDown() throws IOException {
+        try (Servers servers = new Servers(directory);
+                Node sentinel =
+                        new Node(Maker.REDIS, Node.Kind.SENTINEL, directory.resolve("sentinel"), Ports.reserve())) {
+            Node master = servers.start(Maker.VEDETTE, "repl-diskless-sync-delay 0");
+            Node late = servers.start(Maker.REDIS, "replicaof 127.0.0.1 " + master.port());
+            Node down = servers.start(Maker.REDIS, "replicaof 127.0.0.1 " + master.port());
+            late.awaitUp();
+            down.awaitUp();
+            sentinel.configure(List.of("sentinel monitor m 127.0.0.1 " + master.port() + " 2"));
+            sentinel.start();
+            Eventually.equal(
+                    "the known replicas",
+                    "2",
+                    () -> TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", "m")
+                            .getOrDefault("num-slaves", ""));
+            TestClient.text(master.port(), "SET", "k", "restored");
+            TestClient.text(master.port(), "SAVE");
+            Path backup = Files.copy(master.file("dump.rdb"), directory.resolve("backup.rdb"));
+            down.signal("KILL");
+            TestClient.text(late.port(), "CONFIG", "SET", "masteruser", "nobody", "masterauth", "wrong");
+            TestClient.text(late.port(), "CLIENT", "KILL", "TYPE", "master");
+            master.awaitInfo("replication", "connected_slaves", "0");
+            TestClient.text(master.port(), "SET", "k", "unwanted");
+
+            try (RunningProgram tool = Program.bin(
+                            "vedette",
+                            "restore",
+                            backup,
+                            "--yes",
+                            "--master-name",
+                            "m",
+                            "--sentinel",
+                            "127.0.0.1:" + sentinel.port())
+                    .in(directory)
+                    .start()) {
+                tool.awaitOutput(late.port() + " is not synchronized");
+                TestClient.text(late.port(), "CONFIG", "SET", "masteruser", "", "masterauth", "");
+                assertEquals(0, tool.awaitExit(), tool.err());
+                assertEquals("restored", TestClient.text(late.port(), "GET", "k"));
+                assertTrue(tool.out().contains(down.port() + " gets the data only when it returns"), tool.out());
+                assertTrue(tool.out().contains("1 master and 1 replica"), tool.out());
             }
         }
     }

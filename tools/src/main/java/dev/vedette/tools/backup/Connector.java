@@ -83,7 +83,7 @@ public final class Connector implements AutoCloseable {
         Login login = options.access.serverLogin();
         String masterName = options.masterName;
         if (masterName != null) {
-            return openMaster(masterName, login);
+            return querySentinels(masterName, sentinel -> openReportedMaster(sentinel, masterName, login));
         }
         Path socket = options.socket;
         try {
@@ -101,7 +101,23 @@ public final class Connector implements AutoCloseable {
         }
     }
 
-    private ServerConnection openMaster(String name, Login login) throws ToolException {
+    /** Returns the fields of each replica that a sentinel knows, or nothing if the master is not selected through sentinels. */
+    public List<Reply> monitoredReplicas() throws ToolException {
+        String name = options.masterName;
+        return name == null
+                ? List.of()
+                : querySentinels(
+                        name,
+                        sentinel -> call(sentinel, "SENTINEL", "REPLICAS", name).elements());
+    }
+
+    @FunctionalInterface
+    private interface SentinelQuery<T> {
+        T run(ServerConnection sentinel) throws IOException;
+    }
+
+    /** Returns the result from the first sentinel on which the query succeeds. */
+    private <T> T querySentinels(String name, SentinelQuery<T> query) throws ToolException {
         Login sentinelLogin = options.sentinelLogin();
         List<String> failures = new ArrayList<>();
         for (String sentinel : options.sentinels) {
@@ -114,7 +130,7 @@ public final class Connector implements AutoCloseable {
                     address.group(2) == null ? DEFAULT_SENTINEL_PORT : Integer.parseInt(address.group(2)),
                     sentinelLogin,
                     Math.min(options.access.timeoutSeconds, SENTINEL_SECONDS_MAX))) {
-                return openReportedMaster(connection, name, login);
+                return query.run(connection);
             } catch (IOException failure) {
                 failures.add(failure.getMessage());
             }

@@ -97,6 +97,10 @@ public final class CredentialOptions {
         return other;
     }
 
+    public boolean usesTls() {
+        return tls;
+    }
+
     public int timeoutSeconds() {
         return timeoutSeconds;
     }

@@ -8,6 +8,7 @@ import dev.vedette.tools.backup.ServerConnection;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
+import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
@@ -47,6 +48,7 @@ final class NodeConnections implements AutoCloseable {
 
     private final Connector connector;
     private final int timeoutSeconds;
+    private final boolean tls;
     private final PrintWriter out;
     private final Map<NodeAddress, ServerConnection> connections = new HashMap<>();
 
@@ -64,6 +66,7 @@ final class NodeConnections implements AutoCloseable {
     NodeConnections(Connector connector, CredentialOptions access, PrintWriter out) {
         this.connector = connector;
         this.timeoutSeconds = access.timeoutSeconds();
+        this.tls = access.usesTls();
         this.out = out;
     }
 
@@ -146,6 +149,24 @@ final class NodeConnections implements AutoCloseable {
             keys += checked(node, "CLUSTER COUNTKEYSINSLOT", reply) instanceof Reply.Int(long count) ? count : 0;
         }
         return keys;
+    }
+
+    /** Returns the replicas of this master that the map or the sentinels list, whether or not they are connected. */
+    List<NodeAddress> knownReplicas(Member master) throws ToolException {
+        Optional<ClusterMap> map = map(master.address()).filter(found -> !found.released());
+        Shard shard = map.map(found -> found.sharded() ? found.shardOf(master.id()) : found.onlyShard())
+                .orElse(null);
+        if (shard != null) {
+            return map.orElseThrow().replicasOf(shard).stream()
+                    .map(node -> new NodeAddress(
+                            node.endpoint().host(), node.endpoint().portFor(tls)))
+                    .toList();
+        }
+        return connector.monitoredReplicas().stream()
+                .map(NodeConnections::fields)
+                .map(replica -> new NodeAddress(
+                        replica.getOrDefault("ip", ""), (int) InfoFields.whole(replica.getOrDefault("port", ""), 0)))
+                .toList();
     }
 
     boolean isInClusterMode(NodeAddress node) throws ToolException {

@@ -6,9 +6,10 @@ import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /**
  * Replaces the data of a running deployment with ordinary write commands. Replicas, AOFs and write quorums handle them like
@@ -49,7 +50,7 @@ final class OnlineRestore {
             int connected = ConnectedReplicas.offsets(info).size();
             table.add(master, keys, libraries, connected);
             hasData |= keys > 0 || libraries > 0;
-            int absent = replicasInMap(master) - connected;
+            int absent = nodes.knownReplicas(master).size() - connected;
             if (absent > 0) {
                 out.println("Warning: " + master + " has " + Table.count(absent, "disconnected replica")
                         + ", which will get the data only after reconnecting.");
@@ -61,13 +62,30 @@ final class OnlineRestore {
         return hasData;
     }
 
-    private int replicasInMap(Member master) throws ToolException {
-        return nodes.map(master.address())
-                .filter(map -> !map.released())
-                .flatMap(map -> Optional.ofNullable(map.sharded() ? map.shardOf(master.id()) : map.onlyShard())
-                        .map(map::replicasOf))
-                .map(List::size)
-                .orElse(0);
+    /** Waits for the replicas that are running but not connected. Warns of those that are down, which sync when they return. */
+    private void awaitAbsentReplicas(Member master) throws ToolException {
+        List<NodeAddress> absent = new ArrayList<>(nodes.knownReplicas(master));
+        Set<NodeAddress> connected =
+                ConnectedReplicas.offsets(nodes.info(master.address())).keySet();
+        if (connected.size() >= absent.size()) {
+            return;
+        }
+        absent.removeAll(connected);
+        for (NodeAddress replica : absent) {
+            try {
+                nodes.info(replica);
+            } catch (ToolException down) {
+                out.println("Warning: the replica " + replica + " gets the data only when it returns: "
+                        + down.getMessage());
+                continue;
+            }
+            nodes.await(() -> {
+                InfoFields info = nodes.info(replica);
+                return info.text("master_link_status").equals("down")
+                        ? "the replica " + replica + " is not synchronized" + ConnectedReplicas.syncProgress(info)
+                        : null;
+            });
+        }
     }
 
     void perform() throws ToolException {
@@ -82,13 +100,16 @@ final class OnlineRestore {
                 requireNoEviction(master.getKey(), master.getValue());
                 save(master.getKey());
             }
+            for (Member master : masters) {
+                awaitAbsentReplicas(master);
+            }
             replicas.awaitWrites();
         } catch (ToolException failure) {
             throw ToolException.failed(failure.getMessage() + System.lineSeparator()
                     + "The restore is incomplete. Remove the cause and run the command again.");
         }
         out.println("Restored " + Table.count(keysSent, "key") + " to " + Table.count(masters.size(), "master")
-                + " and " + Table.count(replicas.count(), "replica") + ".");
+                + " and " + Table.count(ConnectedReplicas.of(nodes, masters).count(), "replica") + ".");
     }
 
     private void write() throws ToolException {
