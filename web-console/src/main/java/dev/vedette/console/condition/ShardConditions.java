@@ -86,7 +86,9 @@ final class ShardConditions {
 
     private static void down(List<Condition> found, List<NodeView> masters) {
         if (!masters.isEmpty()) {
-            String reason = masters.getFirst().info().text("cluster_state_reason");
+            // The message supplies the final period.
+            String reason =
+                    masters.getFirst().info().text("cluster_state_reason").replaceFirst("\\.$", "");
             found.add(Condition.worded(
                     Severity.ALERT,
                     "cluster-down",
