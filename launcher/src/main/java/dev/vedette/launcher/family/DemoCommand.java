@@ -297,11 +297,10 @@ public final class DemoCommand implements Callable<Integer> {
                 .filter(server ->
                         mode.isCluster() && FamilyPlan.isTaken(server.port() + ReplicationMode.CLUSTER_PORT_OFFSET))
                 .findFirst()
-                .map(
-                        server -> "Port " + (server.port() + ReplicationMode.CLUSTER_PORT_OFFSET)
-                                + ", the cluster port of the "
-                                + server
-                                + ", is in use by another program. Stop that program, or choose other ports with --port.");
+                .map(server -> "Port " + (server.port() + ReplicationMode.CLUSTER_PORT_OFFSET)
+                        + ", the cluster port of the "
+                        + server
+                        + ", is in use by another program. Stop that program, or choose other ports with --port.");
     }
 
     private Path chosenDirectory(ReplicationMode mode) {
