@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ public final class Node implements AutoCloseable {
         SERVER,
         SENTINEL
     }
+
+    private static final Pattern REQUIREPASS = Pattern.compile("(?m)^requirepass \"?([^\"\\s]+)\"?$");
 
     private final Maker maker;
     private String program;
@@ -100,10 +103,28 @@ public final class Node implements AutoCloseable {
                 () -> {
                     checkAlive();
                     try (TestClient client = connect()) {
-                        return client.call("PING");
+                        return ping(client);
                     }
                 },
-                reply -> !String.valueOf(reply.text()).startsWith("LOADING"));
+                reply -> !reply.startsWith("LOADING"));
+    }
+
+    /** Returns the reply to PING. NOAUTH hides LOADING, so this logs in if the file sets {@code requirepass}. */
+    private String ping(TestClient client) throws IOException {
+        String reply = String.valueOf(client.call("PING").text());
+        if (kind != Kind.SERVER || !reply.startsWith("NOAUTH")) {
+            return reply;
+        }
+        List<String> passwords = REQUIREPASS
+                .matcher(lossy("node.conf"))
+                .results()
+                .map(line -> line.group(1))
+                .toList();
+        if (passwords.isEmpty()) {
+            return reply;
+        }
+        client.call("AUTH", passwords.getLast());
+        return String.valueOf(client.call("PING").text());
     }
 
     private void checkAlive() throws IOException {
