@@ -163,8 +163,16 @@ final class RaftFiles {
     }
 
     private void read(Path segment) throws IOException {
-        // Ratis reports a failed read like a corrupt entry. The log must not be truncated for an I/O error.
-        var _ = Files.readAllBytes(segment);
+        if (!parse(segment)) {
+            // Ratis reports a failed read like a corrupt entry. The log must not be truncated for an I/O error, even a
+            // transient one.
+            var _ = Files.readAllBytes(segment);
+            torn = !parse(segment);
+        }
+    }
+
+    /** Returns false if Ratis cannot read the whole segment. */
+    private boolean parse(Path segment) {
         validEntries = 0;
         validBytes = HEADER_BYTES;
         try {
@@ -179,8 +187,9 @@ final class RaftFiles {
                         validEntries++;
                         validBytes += CodedOutputStream.computeMessageSizeNoTag(entry) + (long) CHECKSUM_BYTES;
                     });
+            return true;
         } catch (IOException | RuntimeException corrupt) {
-            torn = true;
+            return false;
         }
     }
 
