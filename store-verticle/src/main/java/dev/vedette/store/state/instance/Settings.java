@@ -116,15 +116,18 @@ public final class Settings {
     /** Keeps clients and eviction from changing a replica's data, which in quorum mode must be exactly the master's. */
     public void requireExactReplica(boolean required) {
         exactReplica = required;
-        replicaReadOnly = config.getBool("replica-read-only") || required;
-        replicaIgnoreMaxMemory = config.getBool("replica-ignore-maxmemory") || required;
+        readReplicaFlags();
+    }
+
+    private void readReplicaFlags() {
+        replicaReadOnly = flag("replica-read-only") || exactReplica;
+        replicaIgnoreMaxMemory = flag("replica-ignore-maxmemory") || exactReplica;
     }
 
     private void read(Keyspace keyspace) {
-        replicaReadOnly = flag("replica-read-only") || exactReplica;
+        readReplicaFlags();
         relaxedReads = text("write-quorum-reads").equals("committed");
         replicaServeStaleData = flag("replica-serve-stale-data");
-        replicaIgnoreMaxMemory = flag("replica-ignore-maxmemory") || exactReplica;
         minReplicasToWrite = clamped("min-replicas-to-write");
         minReplicasMaxLagMillis = number("min-replicas-max-lag") * 1000;
         stopWritesOnBgsaveError = flag("stop-writes-on-bgsave-error");
