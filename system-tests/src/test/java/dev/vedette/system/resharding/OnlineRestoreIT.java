@@ -74,7 +74,7 @@ class OnlineRestoreIT {
     }
 
     @Test
-    void waitsForADisconnectedReplicaOfASentinelGroupAndNamesOneThatIsDown() throws IOException {
+    void waitsForADisconnectedReplicaOfASentinelGroupAndFailsForOneThatIsDown() throws IOException {
         try (Servers servers = new Servers(directory);
                 Node sentinel =
                         new Node(Maker.REDIS, Node.Kind.SENTINEL, directory.resolve("sentinel"), Ports.reserve())) {
@@ -90,13 +90,18 @@ class OnlineRestoreIT {
                     "2",
                     () -> TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", "m")
                             .getOrDefault("num-slaves", ""));
+            // The sentinel does not list these two, so as many replicas are connected as are known.
+            for (int i = 0; i < 2; i++) {
+                servers.start(Maker.REDIS, "replicaof 127.0.0.1 " + master.port(), "replica-announced no")
+                        .awaitUp();
+            }
             TestClient.text(master.port(), "SET", "k", "restored");
             TestClient.text(master.port(), "SAVE");
             Path backup = Files.copy(master.file("dump.rdb"), directory.resolve("backup.rdb"));
             down.signal("KILL");
             TestClient.text(late.port(), "CONFIG", "SET", "masteruser", "nobody", "masterauth", "wrong");
             TestClient.text(late.port(), "CLIENT", "KILL", "TYPE", "master");
-            master.awaitInfo("replication", "connected_slaves", "0");
+            master.awaitInfo("replication", "connected_slaves", "2");
             TestClient.text(master.port(), "SET", "k", "unwanted");
 
             try (RunningProgram tool = Program.bin(
@@ -112,10 +117,10 @@ class OnlineRestoreIT {
                     .start()) {
                 tool.awaitOutput(late.port() + " is not synchronized");
                 TestClient.text(late.port(), "CONFIG", "SET", "masteruser", "", "masterauth", "");
-                assertEquals(0, tool.awaitExit(), tool.err());
+                assertEquals(3, tool.awaitExit(), tool.err());
                 assertEquals("restored", TestClient.text(late.port(), "GET", "k"));
-                assertTrue(tool.out().contains(down.port() + " gets the data only when it returns"), tool.out());
-                assertTrue(tool.out().contains("1 master and 1 replica"), tool.out());
+                assertTrue(tool.err().contains(down.port() + " is unreachable and may lack the data"), tool.err());
+                assertTrue(tool.out().contains("1 master and 3 replicas"), tool.out());
             }
         }
     }

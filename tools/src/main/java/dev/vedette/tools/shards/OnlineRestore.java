@@ -9,7 +9,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the data of a running deployment with ordinary write commands. Replicas, AOFs and write quorums handle them like
@@ -50,10 +50,11 @@ final class OnlineRestore {
             int connected = ConnectedReplicas.offsets(info).size();
             table.add(master, keys, libraries, connected);
             hasData |= keys > 0 || libraries > 0;
-            int absent = nodes.knownReplicas(master).size() - connected;
-            if (absent > 0) {
-                out.println("Warning: " + master + " has " + Table.count(absent, "disconnected replica")
-                        + ", which will get the data only after reconnecting.");
+            for (NodeAddress replica : unlistedReplicas(master)) {
+                if (failureOf(replica) != null || notFollowing(replica, master) != null) {
+                    out.println("Warning: the replica " + replica
+                            + " is disconnected, and gets the data only after reconnecting.");
+                }
             }
         }
         table.print(out);
@@ -62,30 +63,47 @@ final class OnlineRestore {
         return hasData;
     }
 
-    /** Waits for the replicas that are running but not connected. Warns of those that are down, which sync when they return. */
-    private void awaitAbsentReplicas(Member master) throws ToolException {
-        List<NodeAddress> absent = new ArrayList<>(nodes.knownReplicas(master));
-        Set<NodeAddress> connected =
-                ConnectedReplicas.offsets(nodes.info(master.address())).keySet();
-        if (connected.size() >= absent.size()) {
-            return;
+    /** Returns the known replicas that the master's INFO does not list. Such a replica may be connected under another address. */
+    private List<NodeAddress> unlistedReplicas(Member master) throws ToolException {
+        List<NodeAddress> unlisted = new ArrayList<>(nodes.knownReplicas(master));
+        unlisted.removeAll(
+                ConnectedReplicas.offsets(nodes.info(master.address())).keySet());
+        return unlisted;
+    }
+
+    /** Returns why the node cannot be queried, or null. */
+    private @Nullable String failureOf(NodeAddress node) {
+        try {
+            nodes.info(node);
+            return null;
+        } catch (ToolException down) {
+            return String.valueOf(down.getMessage());
         }
-        absent.removeAll(connected);
-        for (NodeAddress replica : absent) {
-            try {
-                nodes.info(replica);
-            } catch (ToolException down) {
-                out.println("Warning: the replica " + replica + " gets the data only when it returns: "
-                        + down.getMessage());
-                continue;
+    }
+
+    /** Returns a reason to wait, or null once the replica is linked and has this master's replication ID. */
+    private @Nullable String notFollowing(NodeAddress replica, Member master) throws ToolException {
+        InfoFields info = nodes.info(replica);
+        boolean follows = info.text("master_link_status").equals("up")
+                && info.text("master_replid")
+                        .equals(nodes.info(master.address()).text("master_replid"));
+        return follows
+                ? null
+                : "the replica " + replica + " is not synchronized" + ConnectedReplicas.syncProgress(info);
+    }
+
+    /** Waits for the replicas that are running but not connected. Returns one line for each that is unreachable. */
+    private List<String> awaitAbsentReplicas(Member master) throws ToolException {
+        List<String> unreachable = new ArrayList<>();
+        for (NodeAddress replica : unlistedReplicas(master)) {
+            String failure = failureOf(replica);
+            if (failure == null) {
+                nodes.await(() -> notFollowing(replica, master));
+            } else {
+                unreachable.add("the replica " + replica + " is unreachable and may lack the data: " + failure);
             }
-            nodes.await(() -> {
-                InfoFields info = nodes.info(replica);
-                return info.text("master_link_status").equals("down")
-                        ? "the replica " + replica + " is not synchronized" + ConnectedReplicas.syncProgress(info)
-                        : null;
-            });
         }
+        return unreachable;
     }
 
     void perform() throws ToolException {
@@ -94,6 +112,7 @@ final class OnlineRestore {
             needs.check(nodes, master);
         }
         ConnectedReplicas replicas = ConnectedReplicas.of(nodes, masters);
+        List<String> unreachable = new ArrayList<>();
         try {
             write();
             for (Map.Entry<NodeAddress, InfoFields> master : replicas.before().entrySet()) {
@@ -101,7 +120,7 @@ final class OnlineRestore {
                 save(master.getKey());
             }
             for (Member master : masters) {
-                awaitAbsentReplicas(master);
+                unreachable.addAll(awaitAbsentReplicas(master));
             }
             replicas.awaitWrites();
         } catch (ToolException failure) {
@@ -110,6 +129,11 @@ final class OnlineRestore {
         }
         out.println("Restored " + Table.count(keysSent, "key") + " to " + Table.count(masters.size(), "master")
                 + " and " + Table.count(ConnectedReplicas.of(nodes, masters).count(), "replica") + ".");
+        if (!unreachable.isEmpty()) {
+            throw ToolException.failed(
+                    String.join(System.lineSeparator(), unreachable) + System.lineSeparator()
+                            + "The masters have the data. Start each such replica so that it synchronizes, or remove it from the deployment.");
+        }
     }
 
     private void write() throws ToolException {
