@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodePassword that user's password; may be empty
  * @param allowedHosts host names, without a port, that browsers may use besides IP addresses and {@code localhost};
  *     rejecting other Host headers prevents DNS rebinding
- * @param pollMillis the polling interval, 100 to 60000. In quorum mode and cluster mode, health is unknown while a master's
- *     report is more than 1.5 s old
+ * @param pollMillis the polling interval, 100 to 60000. Servers in quorum mode or cluster mode are polled at least once
+ *     per second
  * @param silentAfterMillis a node that has not reported for this long is shown as unreachable, 1000 to 600000
  * @param commandTimeoutMillis the timeout for a node's reply, 100 to 600000
  * @param logins the credentials for each node

@@ -397,6 +397,27 @@ class ConsoleIT {
     }
 
     @Test
+    void pollsAServerInQuorumModeEverySecondDespiteALongerInterval() throws Exception {
+        AtomicInteger polls = new AtomicInteger();
+        NetServer node = vertx.createNetServer()
+                .connectHandler(socket ->
+                        socket.handler(bytes -> commands(bytes).forEach(command -> {
+                            polls.addAndGet(command.contains("everything") ? 1 : 0);
+                            socket.write(bulk("role:master\r\nquorum_status:ok\r\n"));
+                        })))
+                .listen(0, "127.0.0.1")
+                .await(LIMIT_S, TimeUnit.SECONDS);
+        long startedNanos = System.nanoTime();
+        console = deploy(new ConsoleOptions()
+                .withPort(0)
+                .withPollMillis(60_000)
+                .withNodes(List.of("127.0.0.1:" + node.actualPort())));
+
+        Eventually.match("the second poll", polls::get, count -> count >= 2);
+        assertTrue(System.nanoTime() - startedNanos < TimeUnit.SECONDS.toNanos(30));
+    }
+
+    @Test
     void noticesAClosedConnectionBeforeTheNextPoll() throws Exception {
         NetServer node = vertx.createNetServer()
                 .connectHandler(socket -> socket.handler(bytes -> socket.write(bulk("role:master\r\n"))))

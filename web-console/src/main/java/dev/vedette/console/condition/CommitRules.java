@@ -2,6 +2,7 @@ package dev.vedette.console.condition;
 
 import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
+import dev.vedette.console.observe.NodePoller;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.info.InfoFields;
@@ -13,8 +14,8 @@ import java.util.Map;
  * idle master reports {@code ok} until it next waits for its replicas.
  */
 final class CommitRules {
-    /** Nodes report once per second. */
-    static final long REPORT_AGE_MILLIS_MAX = 1500;
+    /** These nodes report, or are polled, at least once per interval. Half an interval is left for delays. */
+    static final long REPORT_AGE_MILLIS_MAX = NodePoller.COMMIT_POLL_MILLIS * 3L / 2;
 
     /** Replicas acknowledge once per second, and INFO counts whole seconds. */
     private static final long ACK_AGE_SECONDS_MAX = 1;

@@ -4,6 +4,7 @@ import dev.vedette.console.condition.Condition.Severity;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.ClusterVoters;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.console.observe.QuorumFields;
 import dev.vedette.console.observe.ShardMap;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -56,7 +57,8 @@ final class ShardConditions {
                         .filter(node -> node.probed().clusterState().equals("fail")
                                 && !uncovered.contains(node.id())
                                 && !spares.contains(node.id()))
-                        .toList());
+                        .toList(),
+                view);
         view.nodes().stream().filter(NodeView::isReporting).forEach(node -> voters(found, node, view));
         add(found, Severity.INFO, "cluster-spare", spares.stream());
         add(
@@ -84,19 +86,32 @@ final class ShardConditions {
         return found;
     }
 
-    private static void down(List<Condition> found, List<NodeView> masters) {
-        if (!masters.isEmpty()) {
-            // The message supplies the final period.
-            String reason =
-                    masters.getFirst().info().text("cluster_state_reason").replaceFirst("\\.$", "");
-            found.add(Condition.worded(
-                    Severity.ALERT,
-                    "cluster-down",
-                    reason.isEmpty() ? "cluster-down" : "cluster-down.reason",
-                    TextFormats.ids(masters),
-                    "reason",
-                    reason));
+    /** Reports the masters whose {@code cluster_state} is {@code fail}. The cluster is down only if none of its shards serves. */
+    private static void down(List<Condition> found, List<NodeView> masters, ClusterView view) {
+        if (masters.isEmpty()) {
+            return;
         }
+        List<String> ids = TextFormats.ids(masters);
+        boolean partial = view.shardMaps().stream()
+                .filter(map -> map.ids().anyMatch(ids::contains))
+                .flatMap(map -> map.shards().stream())
+                .filter(shard -> shard.slotCount() > 0)
+                .flatMap(shard -> shard.master().flatMap(master -> view.node(master.id())).stream())
+                .anyMatch(ShardConditions::serves);
+        // The message supplies the final period.
+        String reason = masters.getFirst().info().text("cluster_state_reason").replaceFirst("\\.$", "");
+        String wording = "cluster-down" + (partial ? ".partial" : "") + (reason.isEmpty() ? "" : ".reason");
+        found.add(Condition.worded(Severity.ALERT, "cluster-down", wording, ids, "reason", reason));
+    }
+
+    /** With a write quorum, a master also reports {@code fail} for another shard that cannot commit, but keeps serving its own slots. */
+    private static boolean serves(NodeView master) {
+        QuorumFields quorum = QuorumFields.of(master.info());
+        boolean commits = !quorum.status().isEmpty()
+                && !quorum.isBlocked()
+                && master.info().number("cluster_slots_fail", 0) == 0;
+        return master.isReporting()
+                && (commits || master.probed().clusterState().equals("ok"));
     }
 
     /** A voter that the console cannot reach either is reported by {@link AbsenceRules}. */

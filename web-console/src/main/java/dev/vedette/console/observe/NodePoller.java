@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ public final class NodePoller {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 2000;
 
+    /** The longest interval for a server in quorum mode or cluster mode, whose health needs recent evidence of commits. */
+    public static final int COMMIT_POLL_MILLIS = 1000;
+
+    private static final Pattern FOLLOWS_MAP = Pattern.compile("(?m)^(cluster_enabled:1|quorum_status:\\w+)$");
+
     /** Valkey names the field {@code server_mode}. */
     private static final Pattern SENTINEL_MODE = Pattern.compile("(?m)^(redis|server)_mode:sentinel$");
 
@@ -52,6 +58,8 @@ public final class NodePoller {
 
         boolean busy;
         boolean ended;
+        /** Whether the last reply came from a server in quorum mode or cluster mode. */
+        boolean followsMap;
         /** Limits the extra polls to one per interval, in case a peer closes every connection after its reply. */
         boolean mayPollEarly;
         /** Number of consecutive authentication failures. */
@@ -123,6 +131,7 @@ public final class NodePoller {
 
         private void answered(String info) {
             refusals = 0;
+            followsMap = FOLLOWS_MAP.matcher(info).find();
             boolean sentinel = SENTINEL_MODE.matcher(info).find();
             onStatus.accept(new NodeStatus(
                     address, sentinel ? NodeStatus.SENTINEL : NodeStatus.SERVER, System.currentTimeMillis(), info));
@@ -201,7 +210,7 @@ public final class NodePoller {
     /** Index of the credentials to try next, by address; 0 if absent. */
     private final Map<String, Integer> loginNumbers = new HashMap<>();
 
-    private long timer = -1;
+    private final List<Long> timers = new ArrayList<>();
 
     /**
      * Creates a poller, which is idle until {@link #start}.
@@ -233,13 +242,22 @@ public final class NodePoller {
                 });
     }
 
-    /** Polls immediately, then at the configured interval. */
+    /** Polls immediately, then at the configured interval or {@link #COMMIT_POLL_MILLIS}. */
     public void start() {
         probes.forEach(Probe::poll);
-        timer = vertx.setPeriodic(options.pollMillis(), fired -> {
-            probes.forEach(Probe::poll);
-            additionalProbes.values().forEach(Probe::poll);
-        });
+        boolean slow = options.pollMillis() > COMMIT_POLL_MILLIS;
+        pollEvery(options.pollMillis(), probe -> !slow || !probe.followsMap);
+        if (slow) {
+            pollEvery(COMMIT_POLL_MILLIS, probe -> probe.followsMap);
+        }
+    }
+
+    private void pollEvery(long millis, Predicate<Probe> selected) {
+        timers.add(vertx.setPeriodic(
+                millis,
+                fired -> Stream.concat(probes.stream(), additionalProbes.values().stream())
+                        .filter(selected)
+                        .forEach(Probe::poll)));
     }
 
     /** Replaces the set of nodes that are polled in addition to the configured ones. */
@@ -299,9 +317,7 @@ public final class NodePoller {
 
     /** Closes all connections. */
     public Future<Void> close() {
-        if (timer >= 0) {
-            vertx.cancelTimer(timer);
-        }
+        timers.forEach(vertx::cancelTimer);
         probes.forEach(Probe::close);
         pollAdditionally(List.of());
         return client.close();

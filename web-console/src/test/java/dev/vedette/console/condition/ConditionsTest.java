@@ -320,6 +320,33 @@ class ConditionsTest {
         assertTrue(headline().advice().text().endsWith("use CLUSTER RECOVER-SHARD."));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "quorum_status:ok, fail, Some slots are unavailable",
+        "'', ok, Some slots are unavailable",
+        "quorum_status:ok|cluster_slots_fail:8192, fail, Cluster is down",
+        "quorum_status:blocked, fail, Cluster is down",
+        "'', fail, Cluster is down"
+    })
+    void theClusterIsDownOnlyIfNoShardServes(String ofOther, String otherState, String title) {
+        String other = "127.0.0.1:6381";
+        ShardMap map = new ShardMap(List.of(
+                new ShardMap.Shard(
+                        List.of(new ShardMap.Range(0, 8191)),
+                        List.of(new ShardMap.Member(MASTER, "a", true, "online"))),
+                new ShardMap.Shard(
+                        List.of(new ShardMap.Range(8192, 16383)),
+                        List.of(new ShardMap.Member(other, "b", true, "online")))));
+        report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1|quorum_status:blocked|cluster_state_reason:x");
+        report(other, NodeStatus.SERVER, "role:master|cluster_enabled:1|" + ofOther);
+        state.probed(MASTER, new Probed(Map.of(), "fail", map, List.of()));
+        state.probed(other, new Probed(Map.of(), otherState, map, List.of()));
+
+        assertEquals("alert", headline().level());
+        assertEquals(
+                title, conditions().get(codes().indexOf("cluster-down")).title().text());
+    }
+
     @Test
     void aVoterThatReportsABlockedGroupIsAnAlert() {
         family("", "", "quorum0:name=other,state=blocked,majority=1");
