@@ -16,6 +16,7 @@ import static dev.vedette.config.Directive.yesNo;
 
 import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Directives added by Redis 7.2 to 8.8 and by Valkey. CONFIG GET patterns skip those that these servers hide, and the
@@ -68,6 +69,16 @@ final class LaterDirectives {
             integer("array-sparse-kmax", 10, 0, 256, NO_EFFECT),
             integer("array-sparse-kmin", 5, 0, 256, NO_EFFECT),
             yesNo("vset-force-single-threaded-execution", false, NO_EFFECT),
+
+            // Redis's module for probabilistic types.
+            checkedText("bf-error-rate", "0.01", LaterDirectives::badErrorRate),
+            integer("bf-initial-size", 100, 1, 1L << 30),
+            integer("bf-expansion-factor", 2, 0, 32_768),
+            integer("cf-initial-size", 1024, 2, 1L << 30),
+            integer("cf-bucket-size", 2, 1, 255),
+            integer("cf-max-iterations", 20, 1, 65_535),
+            integer("cf-expansion-factor", 1, 0, 32_768),
+            integer("cf-max-expansions", 32, 1, 65_535),
 
             // Specific to Vedette, but only needed with TLS and therefore hidden.
             choice("tls-library", "auto", List.of("auto", "boringssl", "jdk"), HIDDEN),
@@ -123,4 +134,9 @@ final class LaterDirectives {
             optionalText("cluster-announce-client-ipv6", NO_EFFECT));
 
     private LaterDirectives() {}
+
+    private static @Nullable String badErrorRate(String text) {
+        double rate = text.matches("(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?") ? Double.parseDouble(text) : 0;
+        return rate > 0 && rate < 1 ? null : "argument must be a number between 0 and 1 exclusive";
+    }
 }

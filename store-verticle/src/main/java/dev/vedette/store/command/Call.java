@@ -235,6 +235,13 @@ public final class Call extends Request {
         return headroom.hasRoomFor(bytes);
     }
 
+    /** Returns whether an allocation of this size stays within maxmemory, after eviction if the policy allows that. */
+    public boolean fitsMaxMemory(long bytes) {
+        long rest = settings.maxMemoryBytes - bytes;
+        return settings.maxMemoryBytes == 0
+                || (rest > 0 && (settings.evictionPolicy.evicts() || headroom.isUsageWithin(rest)));
+    }
+
     /** Returns whether the client may read keys that no argument names, as SORT's BY and GET patterns do. */
     public boolean mayReadAllKeys() {
         return fromMaster() || dispatcher.accessControl().readsAllKeys(session, command(), args);

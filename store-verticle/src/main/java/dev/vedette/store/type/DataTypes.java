@@ -8,6 +8,9 @@ import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.type.bloom.BloomType;
+import dev.vedette.store.type.countmin.CountMinType;
+import dev.vedette.store.type.cuckoo.CuckooType;
 import dev.vedette.store.type.hash.HashType;
 import dev.vedette.store.type.list.ListType;
 import dev.vedette.store.type.set.SetType;
@@ -16,6 +19,8 @@ import dev.vedette.store.type.spi.DataType;
 import dev.vedette.store.type.spi.ModuleType;
 import dev.vedette.store.type.stream.StreamType;
 import dev.vedette.store.type.string.StringType;
+import dev.vedette.store.type.tdigest.TDigestType;
+import dev.vedette.store.type.topk.TopKType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +34,17 @@ public final class DataTypes {
 
     /** In the order of the command reference. */
     public static final List<DataType<?>> ALL = List.of(
-            new StringType(), new ListType(), new HashType(), new SetType(), new SortedSetType(), new StreamType());
+            new StringType(),
+            new ListType(),
+            new HashType(),
+            new SetType(),
+            new SortedSetType(),
+            new StreamType(),
+            new BloomType(),
+            new CuckooType(),
+            new CountMinType(),
+            new TopKType(),
+            new TDigestType());
 
     private static final Map<String, DataType<?>> BY_NAME = byName();
     private static final OpaqueType OPAQUE = new OpaqueType();

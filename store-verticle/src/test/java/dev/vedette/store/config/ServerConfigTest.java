@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.config.Directives;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import java.io.IOException;
@@ -79,6 +80,8 @@ class ServerConfigTest {
             Files.readAllLines(Path.of("src", "test", "resources", "peers", peer, "directives.txt"))
                     .forEach(line -> newer.remove(line.split("\t", -1)[0]));
         }
+        // The recorded Redis 8 has no modules. DirectivesTest checks these.
+        newer.removeIf(Directives::isModuleSetting);
         assertEquals(Set.of(), newer);
         assertEquals(expected, actual);
     }

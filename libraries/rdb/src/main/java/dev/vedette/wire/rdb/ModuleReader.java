@@ -18,6 +18,11 @@ public final class ModuleReader {
         typeId = in.count64();
     }
 
+    /** Returns the total length of a payload's strings, without decompressing them. */
+    public static long stringBytes(byte[] payload) throws IOException {
+        return OpaqueData.skipModuleParts(new ModuleReader(payload).in);
+    }
+
     /** Returns the nine-character name of the module type. */
     public String typeName() {
         return OpaqueData.moduleName(typeId);

@@ -46,6 +46,12 @@ public final class ModuleWriter {
         string(bytes, 0, bytes.length);
     }
 
+    /** Writes one string from the first {@code length} bytes of consecutive pages, without concatenating them. */
+    public void string(byte[][] pages, int length) throws IOException {
+        out.unsigned(RdbFormat.MODULE_STRING);
+        out.bulk(pages, length);
+    }
+
     /** Ends the value. */
     public void end() throws IOException {
         out.unsigned(RdbFormat.MODULE_EOF);

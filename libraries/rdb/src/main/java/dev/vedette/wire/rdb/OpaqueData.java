@@ -72,11 +72,13 @@ final class OpaqueData {
         return module;
     }
 
-    static void skipModuleParts(RdbInput in) throws IOException {
+    /** Skips the fields of a module value, and returns the total length of its strings. */
+    static long skipModuleParts(RdbInput in) throws IOException {
+        long stringBytes = 0;
         while (true) {
             long part = in.count64();
             if (part == MODULE_EOF) {
-                return;
+                return stringBytes;
             } else if (part == MODULE_SINT || part == MODULE_UINT) {
                 in.count64();
             } else if (part == MODULE_FLOAT) {
@@ -84,7 +86,7 @@ final class OpaqueData {
             } else if (part == MODULE_DOUBLE) {
                 in.skip(8);
             } else if (part == MODULE_STRING) {
-                in.skipString();
+                stringBytes += in.skipString();
             } else {
                 throw in.corrupt("unknown module opcode " + part);
             }

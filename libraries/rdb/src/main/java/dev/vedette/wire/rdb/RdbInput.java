@@ -213,26 +213,29 @@ final class RdbInput {
         return whole;
     }
 
-    void skipString() throws IOException {
+    /** Skips a string. Returns its length after decompression, or the stored length of an integer. */
+    int skipString() throws IOException {
         int first = unsignedByte();
-        switch (first & LENGTH_ENCODED) {
-            case 0 -> skip(first);
-            case LENGTH_14_BIT -> skip(fourteenBits(first));
-            case LENGTH_32_BIT -> skip(stringLength(longLength(first)));
-            default -> {
-                switch (first & 0x3f) {
-                    case STRING_INT8 -> skip(1);
-                    case STRING_INT16 -> skip(2);
-                    case STRING_INT32 -> skip(4);
-                    case STRING_LZF -> {
-                        int packedLength = stringLength(count64());
-                        stringLength(count64());
-                        skip(packedLength);
-                    }
-                    default -> throw corrupt("Unknown RDB string encoding type " + (first & 0x3f));
-                }
-            }
+        if (first == (LENGTH_ENCODED | STRING_LZF)) {
+            int packedLength = stringLength(count64());
+            int length = stringLength(count64());
+            skip(packedLength);
+            return length;
         }
+        int length = switch (first & LENGTH_ENCODED) {
+            case 0 -> first;
+            case LENGTH_14_BIT -> fourteenBits(first);
+            case LENGTH_32_BIT -> stringLength(longLength(first));
+            default ->
+                switch (first & 0x3f) {
+                    case STRING_INT8 -> 1;
+                    case STRING_INT16 -> 2;
+                    case STRING_INT32 -> 4;
+                    default -> throw corrupt("Unknown RDB string encoding type " + (first & 0x3f));
+                };
+        };
+        skip(length);
+        return length;
     }
 
     // ---- Bytes ---------------------------------------------------------------------------------------------------

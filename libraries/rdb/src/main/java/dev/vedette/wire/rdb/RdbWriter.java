@@ -2,6 +2,7 @@ package dev.vedette.wire.rdb;
 
 import static dev.vedette.wire.rdb.RdbFormat.*;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -42,6 +43,7 @@ public final class RdbWriter {
     private static final int COMPRESS_ABOVE_BYTES = 20;
 
     private static final int COMPRESS_GAIN_BYTES_MIN = 4;
+    private static final int PACKED_PAGES_BYTES_MAX = 32 << 20;
     private static final int INTEGER_DIGITS_MAX = 11;
     private static final int LONG_DIGITS_MAX = 20;
 
@@ -655,6 +657,35 @@ public final class RdbWriter {
         raw(array, offset, length);
     }
 
+    /** Writes the first {@code length} bytes of consecutive pages as one string. */
+    void bulk(byte[][] pages, int length) throws IOException {
+        if (compression && compressed(pages, length)) {
+            return;
+        }
+        length(length);
+        for (int page = 0, left = length; left > 0; left -= pages[page++].length) {
+            raw(pages[page], 0, Math.min(left, pages[page].length));
+        }
+    }
+
+    /**
+     * Compresses each page separately: concatenated LZF streams are one valid stream. The result is buffered because
+     * its length comes first, so this gives up beyond a quarter of the original size or a fixed limit.
+     */
+    private boolean compressed(byte[][] pages, int length) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        byte[] out = new byte[2 * pages[0].length];
+        for (int page = 0, left = length; left > 0; left -= pages[page++].length) {
+            int count = lzf.compress(pages[page], 0, Math.min(left, pages[page].length), out, out.length);
+            packed.write(out, 0, count);
+            if (count == 0 || packed.size() > Math.min(length / 4, PACKED_PAGES_BYTES_MAX)) {
+                return false;
+            }
+        }
+        packedString(packed.toByteArray(), packed.size(), length);
+        return true;
+    }
+
     /** Parses a canonical decimal integer. Returns Long.MAX_VALUE for any other input. */
     private static long canonicalInteger(byte[] array, int offset, int length) {
         if (length == 0) {
@@ -734,12 +765,16 @@ public final class RdbWriter {
         if (packed == 0) {
             return false;
         }
+        packedString(out, packed, length);
+        return true;
+    }
+
+    private void packedString(byte[] packed, int packedLength, int length) throws IOException {
         ensureCapacity(1);
         buffer[filled++] = (byte) (LENGTH_ENCODED | STRING_LZF);
-        length(packed);
+        length(packedLength);
         length(length);
-        raw(out, 0, packed);
-        return true;
+        raw(packed, 0, packedLength);
     }
 
     private void raw(byte[] array, int offset, int length) throws IOException {

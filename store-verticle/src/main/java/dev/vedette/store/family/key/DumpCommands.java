@@ -26,6 +26,8 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.rdb.DumpPayload;
+import dev.vedette.wire.rdb.ModuleReader;
+import dev.vedette.wire.rdb.RdbFormat;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.ServerVersion;
@@ -109,11 +111,28 @@ public final class DumpCommands {
 
     /** Collects the value parsed from a payload: either a string or a value of another type. */
     private static final class Restored extends ValueBuilder {
+        private static final int MEMORY_CHECK_BYTES = 1 << 20;
+
+        private final Call call;
         private byte @Nullable [] string;
         private @Nullable Value value;
+        private boolean outOfMemory;
 
-        Restored(ServerConfig config) {
+        Restored(ServerConfig config, Call call) {
             super(config);
+            this.call = call;
+        }
+
+        /** A few compressed bytes can describe a huge filter, so its size is checked before it is read. */
+        @Override
+        public void opaque(byte[] name, RdbMeta about, int rdbType, byte[] payload) throws IOException {
+            long bytes =
+                    rdbType == RdbFormat.TYPE_MODULE_2 && !call.fromMaster() ? ModuleReader.stringBytes(payload) : 0;
+            // The strings and the value exist at the same time.
+            outOfMemory = bytes >= MEMORY_CHECK_BYTES && !(call.hasRoomFor(2 * bytes) && call.fitsMaxMemory(bytes));
+            if (!outOfMemory) {
+                super.opaque(name, about, rdbType, payload);
+            }
         }
 
         @Override
@@ -130,7 +149,7 @@ public final class DumpCommands {
             return string == null && value == null;
         }
 
-        void putAt(Call call, int keyArg, long expireAt) {
+        void putAt(int keyArg, long expireAt) {
             Args args = call.args();
             byte[] text = string;
             Value other = value;
@@ -184,7 +203,7 @@ public final class DumpCommands {
                 call.propagation().copyArg(1);
             }
         } else {
-            restored.putAt(call, 1, expireAt);
+            restored.putAt(1, expireAt);
             setAccessStats(call, options);
             call.modified(1, NotifyClass.GENERIC, "restore");
             if (!DumpPayload.isPortable(payload)) {
@@ -257,9 +276,13 @@ public final class DumpCommands {
 
     /** Parses the payload. Replies with an error and returns null if it is invalid or empty. */
     private @Nullable Restored read(Call call, byte[] payload) {
-        Restored restored = new Restored(instance.config);
+        Restored restored = new Restored(instance.config, call);
         try {
             DumpPayload.read(payload, !persistence.skipChecksumValidation, restored);
+            if (restored.outOfMemory) {
+                call.fail(Errors.OOM);
+                return null;
+            }
             if (!restored.isEmpty()) {
                 return restored;
             }

@@ -67,6 +67,11 @@ public final class MemoryHeadroom {
         return bytes < leftBytes;
     }
 
+    /** Returns whether the memory that counts towards maxmemory is at most the limit. */
+    public boolean isUsageWithin(long limitBytes) {
+        return memory.excessBytes(limitBytes) == 0;
+    }
+
     /** Forces a check before the next command. Called after a slow command, which may have allocated a lot. */
     public void measureBeforeNextCommand() {
         bytesUntilCheck = 0;

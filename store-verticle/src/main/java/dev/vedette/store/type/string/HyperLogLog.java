@@ -1,5 +1,6 @@
 package dev.vedette.store.type.string;
 
+import dev.vedette.store.type.sketch.MurmurHash;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -50,7 +51,6 @@ final class HyperLogLog {
 
     private static final double ALPHA = 0.5 / Math.log(2);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long HASH_FACTOR = 0xc6a4a7935bd1e995L;
     private static final long HASH_SEED = 0xadc83b19L;
 
     /** Thrown when the runs of a sparse sketch are malformed or do not cover exactly all registers. */
@@ -115,7 +115,7 @@ final class HyperLogLog {
      * @return whether a register changed
      */
     boolean add(byte[] array, int from, int count, int sparseBytesMax) throws CorruptException {
-        long hash = hash(array, from, count);
+        long hash = MurmurHash.hash64(array, from, count, HASH_SEED);
         int rank = Long.numberOfTrailingZeros(hash >>> INDEX_BITS | 1L << RANK_BITS) + 1;
         return raise((int) hash & REGISTERS - 1, rank, sparseBytesMax);
     }
@@ -130,26 +130,6 @@ final class HyperLogLog {
             return true;
         }
         return raiseSparse(register, value, sparseBytesMax);
-    }
-
-    /** MurmurHash64A, as published by Austin Appleby. */
-    static long hash(byte[] array, int from, int count) {
-        long h = HASH_SEED ^ count * HASH_FACTOR;
-        int at = from;
-        int wordsEnd = from + (count & ~7);
-        for (; at < wordsEnd; at += 8) {
-            long k = (long) LONGS.get(array, at) * HASH_FACTOR;
-            k ^= k >>> 47;
-            h = (h ^ k * HASH_FACTOR) * HASH_FACTOR;
-        }
-        if ((count & 7) != 0) {
-            for (int i = (count & 7) - 1; i >= 0; i--) {
-                h ^= (array[at + i] & 0xffL) << 8 * i;
-            }
-            h *= HASH_FACTOR;
-        }
-        h = (h ^ h >>> 47) * HASH_FACTOR;
-        return h ^ h >>> 47;
     }
 
     // ------------------------------------------------------------------ dense

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** INFO has the sections and fields of a real redis-server's, in the same order. */
 class InfoRedisIT {
 
-    /** Fields that only Vedette has. */
+    /** Fields that Redis 7.0 without modules lacks. */
     private static final Set<String> OURS = Set.of(
+            "module",
             "server_name",
             "vedette_version",
             "vertx_version",

@@ -55,8 +55,21 @@ class DivergenceTest {
     private static final int SLOT = HashSlot.of(ByteText.bytes("{t}"));
 
     /** These run more often, so that the others find data. */
-    private static final List<String> FILLING =
-            List.of("xadd", "xadd", "xgroup|create", "xreadgroup", "hset", "rpush", "sadd", "zadd", "geoadd", "pfadd");
+    private static final List<String> FILLING = List.of(
+            "xadd",
+            "xadd",
+            "xgroup|create",
+            "xreadgroup",
+            "hset",
+            "rpush",
+            "sadd",
+            "zadd",
+            "geoadd",
+            "pfadd",
+            "cf.insert",
+            "cms.initbydim",
+            "topk.reserve",
+            "tdigest.create");
 
     /** Runs ARGV, a sequence of commands that each follow their length. With redis.call, the first error ends it. */
     private static final String SCRIPT =
@@ -156,6 +169,9 @@ class DivergenceTest {
             List<String> settings = new ArrayList<>(
                     List.of("appendfsync no", "aof-use-rdb-preamble " + (seed % 3 == 0 ? "no" : "yes")));
             settings.addAll(seed % 4 < 2 ? SMALL_ENCODINGS : List.of());
+            // The copies keep the default parameters for new filters.
+            settings.addAll(
+                    List.of("bf-initial-size 2", "bf-error-rate 0.1", "cf-initial-size 4", "cf-max-expansions 3"));
             shards = seed % 2 == 0 ? null : new TwoShards(directory, settings.toArray(String[]::new));
             settings.addAll(List.of("databases 2", "save \"\"", "dir \"" + directory + "\""));
             master = shards == null ? new MemoryServer(settings.toArray(String[]::new)) : shards.source;

@@ -23,8 +23,21 @@ import java.util.stream.Stream;
  */
 final class WriteGenerator {
 
-    private static final List<String> TYPES =
-            List.of("string", "bitmap", "hyperloglog", "list", "set", "sorted-set", "geo", "hash", "stream");
+    private static final List<String> TYPES = List.of(
+            "string",
+            "bitmap",
+            "hyperloglog",
+            "list",
+            "set",
+            "sorted-set",
+            "geo",
+            "hash",
+            "stream",
+            "bf",
+            "cf",
+            "cms",
+            "topk",
+            "tdigest");
     private static final String EXTREMES = "9223372036854775807 -9223372036854775808";
 
     /** The values for each argument name. A name may be qualified by a command or by its group. */
@@ -55,6 +68,16 @@ final class WriteGenerator {
                     "entries_read entries_added = -1 0 1 5 100",
                     "idmp-duration idmp-maxsize port = 1 2 100",
                     "pfdebug:subcommand = getreg todense decode encoding",
+                    "item = a b c d e f g h i j k l m n o p 1 2 " + "long".repeat(20),
+                    "error_rate error probability = 0.3 0.3 0.3 0.01 1e-300",
+                    "capacity = 1 2 4 4 6 8",
+                    "expansion = 0 1 1 2",
+                    "bucketsize maxiterations topk = 1 2 3",
+                    "cms:width cms:depth topk:width topk:depth = 2 2 2 2 2 2 3",
+                    "cms:increment topk:increment cms:weight = 0 1 1 1 2 5 200 -1 4294967295",
+                    "decay = 0.5 0.9 1",
+                    "compression = 1 1 2 100",
+                    "tdigest:value = 0 -0 1 1 2 3 7 -3 0.1 1.5 1e308 -1e308",
                     "library-name = a b")
             .map(row -> row.split(" = ", -1))
             .flatMap(row -> Stream.of(row[0].split(" ", -1)).map(name -> Map.entry(name, row[1])))
@@ -69,6 +92,7 @@ final class WriteGenerator {
     private int repeats;
 
     private String lastKey = "";
+    private String chunk = "";
 
     WriteGenerator(Random random, MemoryServer server) {
         this.random = random;
@@ -146,6 +170,8 @@ final class WriteGenerator {
             case "serialized-value" ->
                 String.valueOf(
                         (command.parent() == null ? read("DUMP", key("")) : read("FUNCTION", "DUMP")).byteText());
+            case "iterator" -> nextChunk(command.group());
+            case "data" -> chunk;
             case "function-code" ->
                 "#!lua name=" + pick("a b") + "\nredis.register_function('" + pick("f g h") + "', function() end) "
                         + pick("  error()");
@@ -157,6 +183,13 @@ final class WriteGenerator {
                         .orElseThrow(() -> new AssertionError(
                                 "no generator for the argument '" + name + "' of " + command.fullName())));
         };
+    }
+
+    /** Reads a filter's header or first array into {@link #chunk}, and returns its iterator. */
+    private String nextChunk(String group) {
+        List<Reply> reply = read(group + ".scandump", key(group), pick("0 1")).elements();
+        chunk = reply.isEmpty() ? "junk" : String.valueOf(reply.getLast().byteText());
+        return !reply.isEmpty() && reply.getFirst() instanceof Reply.Int(long iterator) ? Long.toString(iterator) : "1";
     }
 
     private String streamId(long now) {

@@ -1,0 +1,59 @@
+package dev.vedette.store.type.sketch;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.type.spi.ModuleType;
+import dev.vedette.wire.rdb.ModuleReader;
+import dev.vedette.wire.rdb.ModuleWriter;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The base class of the probabilistic types. Each one reads and writes one encoding version. */
+public abstract class SketchType implements ModuleType<SketchValue> {
+
+    private static final Provider PROVIDER = new Provider("bf", 80_800);
+
+    private final String name;
+    private final int version;
+    private final List<Command> family;
+
+    protected SketchType(String name, int version, List<Command> family) {
+        this.name = name;
+        this.version = version;
+        this.family = family;
+    }
+
+    /** Like {@link #readFields}, for a value of the supported version. */
+    protected abstract @Nullable Value readCurrent(ModuleReader in) throws IOException;
+
+    @Override
+    public final String name() {
+        return name;
+    }
+
+    @Override
+    public final int version() {
+        return version;
+    }
+
+    @Override
+    public final Provider provider() {
+        return PROVIDER;
+    }
+
+    @Override
+    public final List<List<Command>> commands() {
+        return List.of(family);
+    }
+
+    @Override
+    public final void writeFields(SketchValue value, ModuleWriter out) throws IOException {
+        value.write(out);
+    }
+
+    @Override
+    public final @Nullable Value readFields(ModuleReader in) throws IOException {
+        return in.version() == version ? readCurrent(in) : null;
+    }
+}
