@@ -12,6 +12,7 @@ import dev.vedette.store.type.bloom.BloomType;
 import dev.vedette.store.type.countmin.CountMinType;
 import dev.vedette.store.type.cuckoo.CuckooType;
 import dev.vedette.store.type.hash.HashType;
+import dev.vedette.store.type.json.JsonType;
 import dev.vedette.store.type.list.ListType;
 import dev.vedette.store.type.set.SetType;
 import dev.vedette.store.type.sortedset.SortedSetType;
@@ -40,6 +41,7 @@ public final class DataTypes {
             new SetType(),
             new SortedSetType(),
             new StreamType(),
+            new JsonType(),
             new BloomType(),
             new CuckooType(),
             new CountMinType(),

@@ -32,7 +32,7 @@ public interface ModuleType<V extends Value> extends DataType<V> {
     /**
      * Reads all fields of a value. The input is untrusted: RESTORE passes a client's payload. Runs on any thread.
      *
-     * @return null if {@link ModuleReader#version} is unknown; the value is then kept as an {@link OpaqueValue}
+     * @return null if the version or the content is unsupported; the value is then kept as an {@link OpaqueValue}
      * @throws IOException from {@link ModuleReader#corrupt} if the fields are invalid
      */
     @Nullable

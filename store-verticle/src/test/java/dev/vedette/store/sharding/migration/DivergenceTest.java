@@ -69,7 +69,8 @@ class DivergenceTest {
             "cf.insert",
             "cms.initbydim",
             "topk.reserve",
-            "tdigest.create");
+            "tdigest.create",
+            "json.set");
 
     /** Runs ARGV, a sequence of commands that each follow their length. With redis.call, the first error ends it. */
     private static final String SCRIPT =

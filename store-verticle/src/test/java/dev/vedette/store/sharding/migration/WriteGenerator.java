@@ -37,7 +37,8 @@ final class WriteGenerator {
             "cf",
             "cms",
             "topk",
-            "tdigest");
+            "tdigest",
+            "json");
     private static final String EXTREMES = "9223372036854775807 -9223372036854775808";
 
     /** The values for each argument name. A name may be qualified by a command or by its group. */
@@ -67,6 +68,12 @@ final class WriteGenerator {
                     "min-idle-time = 0 0 5",
                     "entries_read entries_added = -1 0 1 5 100",
                     "idmp-duration idmp-maxsize port = 1 2 100",
+                    "json:path = $ $ $ . $.a .a $.b $.* $.* $..* $..* $..a $[0] $.a[-1] $.a[::2] $..[?@>1] $[0,0]",
+                    "json = 1 0.1 true null \"s\" [] {} {\"a\":null} [1,[2.123456],false,\"s\"] "
+                            + "{\"a\":[1,2,3],\"b\":{\"a\":true,\"c\":\"s\"}} "
+                            + "{\"b\":2,\"a\":[" + "\"longlonglonglong\",".repeat(120) + "true]}",
+                    "json-string = \"\" \"s\" 1",
+                    "json:number = 0 1 2 -1 0.1 1e308 " + EXTREMES,
                     "pfdebug:subcommand = getreg todense decode encoding",
                     "item = a b c d e f g h i j k l m n o p 1 2 " + "long".repeat(20),
                     "error_rate error probability = 0.3 0.3 0.3 0.01 1e-300",

@@ -1,0 +1,49 @@
+package dev.vedette.store.type.json;
+
+import dev.vedette.store.command.Command;
+import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.type.spi.ModuleType;
+import dev.vedette.wire.rdb.ModuleReader;
+import dev.vedette.wire.rdb.ModuleWriter;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** JSON documents, with the type name and RDB form of Redis's JSON module. */
+public final class JsonType implements ModuleType<JsonValue> {
+
+    static final String NAME = "ReJSON-RL";
+    static final int TEXT_VERSION = 3;
+    static final int CBOR_VERSION = 4;
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    /** Redis 8 and Valkey both load this version. */
+    @Override
+    public int version() {
+        return TEXT_VERSION;
+    }
+
+    @Override
+    public Provider provider() {
+        return new Provider("ReJSON", 80800);
+    }
+
+    @Override
+    public List<List<Command>> commands() {
+        return List.of(JsonCommands.FAMILY);
+    }
+
+    @Override
+    public void writeFields(JsonValue value, ModuleWriter out) throws IOException {
+        value.write(out);
+    }
+
+    @Override
+    public @Nullable Value readFields(ModuleReader in) throws IOException {
+        return JsonValue.read(in);
+    }
+}
