@@ -5,6 +5,8 @@ import java.util.Arrays;
 /** Compares JSON values. */
 final class Comparison {
 
+    private static final int DIGITS_PER_STEP = 6;
+
     private Comparison() {}
 
     /**
@@ -18,7 +20,7 @@ final class Comparison {
             return false;
         }
         if (kind == Kind.NUMBER && !strictNumbers) {
-            return Numbers.compare(a, b) == 0;
+            return compareNumbers(a, b, budget) == 0;
         }
         if (!kind.isContainer()) {
             budget.spendBytes(Math.min(a.textLength(), b.textLength()));
@@ -52,6 +54,12 @@ final class Comparison {
             budget.spendBytes(a.textLength() + b.textLength());
             return Arrays.compareUnsigned(Strings.unquote(a), Strings.unquote(b)) < 0;
         }
-        return a.kind() == Kind.NUMBER && b.kind() == Kind.NUMBER && Numbers.compare(a, b) < 0;
+        return a.kind() == Kind.NUMBER && b.kind() == Kind.NUMBER && compareNumbers(a, b, budget) < 0;
+    }
+
+    /** Parsing costs more per byte than scanning. */
+    private static int compareNumbers(Node a, Node b, Budget budget) {
+        budget.spend((a.textLength() + b.textLength()) / DIGITS_PER_STEP);
+        return Numbers.compare(a, b);
     }
 }

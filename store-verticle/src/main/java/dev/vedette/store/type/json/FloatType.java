@@ -46,12 +46,12 @@ enum FloatType {
         }
     }
 
-    /** Rounds every array in the value that has only numbers, at least one of which is not an integer. */
+    /** Rounds every array in the value that has only numbers. Integers become floating-point numbers. */
     Node roundArrays(Node value, Budget budget) {
         if (!value.kind().isContainer()) {
             return value;
         }
-        boolean rounds = isFloatArray(value);
+        boolean rounds = isNumberArray(value);
         ContainerBuilder result = new ContainerBuilder(value);
         for (Cursor entry = new Cursor(value); entry.next(); ) {
             budget.spendBytes(entry.scannedBytes());
@@ -61,14 +61,12 @@ enum FloatType {
         return result.finish();
     }
 
-    private static boolean isFloatArray(Node container) {
-        boolean anyFloat = false;
+    private static boolean isNumberArray(Node container) {
         for (Cursor entry = new Cursor(container); entry.next(); ) {
-            if (container.kind() != Kind.ARRAY || entry.value().kind() != Kind.NUMBER) {
+            if (entry.value().kind() != Kind.NUMBER) {
                 return false;
             }
-            anyFloat |= !Numbers.isInteger(entry.value());
         }
-        return anyFloat;
+        return container.kind() == Kind.ARRAY;
     }
 }

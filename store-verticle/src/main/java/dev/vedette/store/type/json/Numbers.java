@@ -9,6 +9,9 @@ import java.math.BigDecimal;
  */
 final class Numbers {
 
+    /** A decimal number with up to this many digits survives the round trip through a double. */
+    static final int EXACT_DIGITS = 15;
+
     /** A double has an exponent unless its decimal point is within this range, counted from its first digit. */
     private static final int PLAIN_POINT_MIN = -4;
 
@@ -27,9 +30,24 @@ final class Numbers {
     }
 
     static double toDouble(Node number) {
-        return isInteger(number)
-                ? (double) toLong(number)
-                : Double.parseDouble(number.flatten().toString());
+        Packed text = number.flatten();
+        if (text.length() > EXACT_DIGITS) {
+            return Double.parseDouble(text.toString());
+        }
+        // The digits and the power of ten are exact doubles, so their quotient is rounded correctly.
+        boolean negative = text.bytes[text.from] == '-';
+        long digits = 0;
+        long divisor = 0;
+        for (int at = text.from + (negative ? 1 : 0); at < text.to; at++) {
+            byte b = text.bytes[at];
+            if (b == 'e') {
+                return Double.parseDouble(text.toString());
+            }
+            digits = b == '.' ? digits : 10 * digits + b - '0';
+            divisor = b == '.' ? 1 : 10 * divisor;
+        }
+        double magnitude = (double) digits / Math.max(1, divisor);
+        return negative ? -magnitude : magnitude;
     }
 
     static Packed of(long value) {
@@ -68,6 +86,9 @@ final class Numbers {
         double y = toDouble(b);
         if (x != y) {
             return x < y ? -1 : 1;
+        }
+        if (Math.abs(x) < 0x1p53 || a.flatten().sameText(b.flatten())) {
+            return 0;
         }
         // Distinct large integers can round to the same double.
         return new BigDecimal(a.flatten().toString())

@@ -26,8 +26,6 @@ final class TextParser {
     private static final int DECODED_AT_ONCE_MAX = 32 << 10;
 
     private static final int NUMBER_LENGTH_MAX = 1000;
-    /** A decimal number with up to this many digits survives the round trip through a double. */
-    private static final int EXACT_DIGITS = 15;
     /** An integer with up to this many characters fits into a long. */
     private static final int LONG_DIGITS = 18;
 
@@ -123,7 +121,7 @@ final class TextParser {
         if (integer) {
             return to - from <= LONG_DIGITS && !(chars[from] == '-' && chars[from + 1] == '0');
         }
-        if (to - from > EXACT_DIGITS + 1 || (chars[to - 1] == '0' && chars[to - 2] != '.')) {
+        if (to - from > Numbers.EXACT_DIGITS + 1 || (chars[to - 1] == '0' && chars[to - 2] != '.')) {
             return false;
         }
         int zeros = 0;

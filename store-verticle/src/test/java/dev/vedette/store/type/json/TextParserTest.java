@@ -90,6 +90,7 @@ class TextParserTest {
             assertEquals(number.doubleValue(), Double.parseDouble(text));
             assertEquals(text, canonical(number.unscaledValue() + "e-" + number.scale()));
             assertEquals(text, canonical(text));
+            assertEquals(number.doubleValue(), Numbers.toDouble(Packed.ascii(text)));
         }
     }
 
