@@ -175,6 +175,9 @@ final class RaftFiles {
     private boolean parse(Path segment) {
         validEntries = 0;
         validBytes = HEADER_BYTES;
+        if (segment.toFile().length() == 0) {
+            return false; // matchLogSegment would delete the file
+        }
         try {
             LogSegment.readSegmentFile(
                     segment.toFile(),

@@ -84,6 +84,7 @@ class DamagedFilesIT {
             for (byte[] damaged : List.of(flipped, new byte[0], Arrays.copyOf(intact, intact.length - 1))) {
                 Files.write(log, damaged);
                 assertReported(group, log, voter);
+                assertArrayEquals(damaged, Files.readAllBytes(log));
             }
 
             group.start("c");
