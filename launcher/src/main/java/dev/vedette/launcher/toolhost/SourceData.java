@@ -3,11 +3,13 @@ package dev.vedette.launcher.toolhost;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.OpaqueValue;
 import dev.vedette.store.keyspace.Value;
+import dev.vedette.store.persistence.snapshot.ModuleRecords;
 import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.tools.host.SourceFindings;
 import dev.vedette.tools.host.TemporaryServer;
+import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -60,8 +62,10 @@ final class SourceData extends ValueBuilder {
     }
 
     @Override
-    public void moduleAux(String module) {
-        report.problem("the module type " + module + " has data outside of keys, which prevents a sync");
+    public void moduleRecord(ModuleRecord record) {
+        if (record.content() != ModuleRecord.Content.EMPTY) {
+            report.problem("a sync would fail: " + ModuleRecords.refusal(record));
+        }
     }
 
     @Override

@@ -105,10 +105,11 @@ final class CommandScan {
         String lower = ByteText.lower(written);
         String name = originalNames.getOrDefault(lower, lower);
         if (!ServerEngine.get().hasCommand(name)) {
+            String advice = name.matches("_?ft\\..*")
+                    ? "Vedette has no search module; drop the indexes on the source and run BGREWRITEAOF there"
+                    : "for a renamed command, pass --config";
             return new Damage(
-                    Kind.UNSUPPORTED,
-                    offset,
-                    "unknown command " + Quoting.quote(written) + " (for a renamed command, pass --config)");
+                    Kind.UNSUPPORTED, offset, "unknown command " + Quoting.quote(written) + " (" + advice + ")");
         }
         switch (name) {
             case "multi", "exec" -> {

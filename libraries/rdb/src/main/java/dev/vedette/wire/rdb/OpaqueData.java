@@ -61,17 +61,6 @@ final class OpaqueData {
         return new KeyMetadata(name(header >>> 8, 4), (header & 1) != 0);
     }
 
-    /** Skips a module's auxiliary data and returns the module type name. */
-    static String skipModuleAux(RdbInput in) throws IOException {
-        String module = moduleName(in);
-        if (in.count64() != MODULE_UINT) {
-            throw in.corrupt("bad when_opcode");
-        }
-        in.count64();
-        skipModuleParts(in);
-        return module;
-    }
-
     /** Skips the fields of a module value, and returns the total length of its strings. */
     static long skipModuleParts(RdbInput in) throws IOException {
         long stringBytes = 0;

@@ -116,7 +116,7 @@ public final class RdbReader {
             case OPCODE_AUX -> visitor.aux(in.string(), in.string());
             case OPCODE_FUNCTION2 -> visitor.function(in.string());
             case OPCODE_FUNCTION_PRE_GA -> visitor.function(functionOfReleaseCandidate());
-            case OPCODE_MODULE_AUX -> visitor.moduleAux(OpaqueData.skipModuleAux(in));
+            case OPCODE_MODULE_AUX -> visitor.moduleRecord(ModuleRecord.read(in));
             case OPCODE_KEY_METADATA -> {
                 if (version == VERSION_VALKEY_9) {
                     slotImport(visitor);

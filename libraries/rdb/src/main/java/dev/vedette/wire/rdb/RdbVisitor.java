@@ -36,6 +36,12 @@ public interface RdbVisitor {
     /** Reports that a module's auxiliary data was skipped. {@code module} is the 9-character module type name. */
     default void moduleAux(String module) throws IOException {}
 
+    /** Receives a summary of a module's auxiliary data. By default, calls {@link #moduleAux}. */
+    @ApiStatus.Internal
+    default void moduleRecord(ModuleRecord record) throws IOException {
+        moduleAux(record.typeName());
+    }
+
     /**
      * Reports that a module's annotation of the following key was skipped. By default, fails unless it is optional.
      *

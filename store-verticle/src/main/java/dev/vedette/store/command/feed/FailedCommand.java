@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the command name, shortened and reduced to printable characters
  * @param error the error reply, including its code
- * @param explanation a sentence that names the key and its type if the type is not implemented, or an empty string
+ * @param explanation names the key or index if the command belongs to a feature that is not implemented; otherwise empty
  */
 public record FailedCommand(String name, String error, String explanation) {
 
     /** AOF annotation: the next command also failed when the server first ran it, so the loader must accept its error. */
     public static final byte[] EXPECTED = "#ERROR-EXPECTED\r\n".getBytes(StandardCharsets.US_ASCII);
 
+    private static final String UNKNOWN = "ERR unknown command";
     private static final int NAME_CHARS_MAX = 64;
     private static final Set<String> SCRIPTS = Set.of("eval", "evalsha", "fcall");
 
@@ -29,13 +30,23 @@ public record FailedCommand(String name, String error, String explanation) {
             Pattern.CASE_INSENSITIVE);
 
     static FailedCommand of(Args args, String error) {
-        String name = args.latin(0);
-        String type = args.count() > 1 ? unimplementedType(printable(name).toUpperCase(Locale.ROOT)) : null;
-        String explanation = type == null
+        String name = printable(args.latin(0));
+        boolean explained = args.count() > 1 && error.startsWith(UNKNOWN);
+        return new FailedCommand(name, error, explained ? explain(name, printable(args.latin(1))) : "");
+    }
+
+    private static String explain(String name, String subject) {
+        String command = name.toUpperCase(Locale.ROOT);
+        // The commands for suggestions are the only ones of the search module that write to a key.
+        if (command.matches("_?FT\\.(?!SUG).*")) {
+            return name + " changes '" + subject + "' in the search module. Vedette cannot keep search indexes or"
+                    + " dictionaries; to continue without them, remove them on the source with FT.DROPINDEX or FT.DICTDEL.";
+        }
+        String type = unimplementedType(command);
+        return type == null
                 ? ""
-                : printable(name) + " writes to key '" + printable(args.latin(1)) + "' of " + type
+                : name + " writes to key '" + subject + "' of " + type
                         + ". Vedette loads such values from a snapshot, but cannot modify them.";
-        return new FailedCommand(printable(name), error, explanation);
     }
 
     private static String printable(String text) {
@@ -51,7 +62,7 @@ public record FailedCommand(String name, String error, String explanation) {
     }
 
     public boolean isUnknown() {
-        return error.startsWith("ERR unknown command");
+        return error.startsWith(UNKNOWN);
     }
 
     /** Returns true if the command is valid here and failed only because of the data, as with WRONGTYPE. */

@@ -9,6 +9,7 @@ import dev.vedette.store.keyspace.PackableValue;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.platform.machine.MemoryBounds;
 import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;
 import java.io.IOException;
@@ -140,8 +141,10 @@ final class DumpCheck extends ValueBuilder implements DumpReading.Pass {
     }
 
     @Override
-    public void moduleAux(String module) throws IOException {
-        throw FatalDumpException.moduleData(module);
+    public void moduleRecord(ModuleRecord record) throws IOException {
+        if (record.content() != ModuleRecord.Content.EMPTY) {
+            throw FatalDumpException.moduleData(record);
+        }
     }
 
     private void key(byte[] array, int offset, int length) throws IOException {

@@ -8,6 +8,7 @@ import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
+import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbSink;
 import dev.vedette.wire.rdb.RdbVersion;
@@ -91,8 +92,12 @@ public final class DumpConverter extends ValueBuilder {
     }
 
     @Override
-    public void moduleAux(String module) {
-        findings.omitted("the module type " + module + " has data outside of keys, which only that module can read");
+    public void moduleRecord(ModuleRecord record) {
+        if (record.content() == ModuleRecord.Content.EMPTY) {
+            note(ModuleRecords.describe(record) + " is left out");
+        } else {
+            findings.omitted(ModuleRecords.describe(record) + ", which only its module can read");
+        }
     }
 
     @Override

@@ -1,8 +1,9 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.wire.rdb.ModuleRecord;
 import java.io.IOException;
 
-/** A dump that is intact but cannot be loaded by this server. The message is the line that Redis would log. */
+/** A dump that is intact but cannot be loaded by this server. The message starts with the line that Redis would log. */
 final class FatalDumpException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -21,9 +22,9 @@ final class FatalDumpException extends IOException {
                 + databases + " databases. Exiting");
     }
 
-    static FatalDumpException moduleData(String module) {
-        return new FatalDumpException(
-                "The RDB file contains AUX module data I can't load: no matching module '" + module + "'");
+    static FatalDumpException moduleData(ModuleRecord record) {
+        return new FatalDumpException("The RDB file contains AUX module data I can't load: no matching module '"
+                + record.typeName() + "'. " + ModuleRecords.refusal(record));
     }
 
     static FatalDumpException duplicatedKey() {

@@ -13,6 +13,7 @@ import dev.vedette.store.keyspace.OpaqueValue;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.store.type.ValueBuilder;
+import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -213,8 +214,11 @@ final class KeyspaceBuilder extends ValueBuilder {
     }
 
     @Override
-    public void moduleAux(String module) throws IOException {
-        throw FatalDumpException.moduleData(module);
+    public void moduleRecord(ModuleRecord record) throws IOException {
+        if (record.content() != ModuleRecord.Content.EMPTY) {
+            throw FatalDumpException.moduleData(record);
+        }
+        log.log(INFO, "Skipping " + ModuleRecords.describe(record));
     }
 
     private void logOpaque(byte[] name, String type) {

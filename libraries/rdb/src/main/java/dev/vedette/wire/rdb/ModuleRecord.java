@@ -1,0 +1,121 @@
+package dev.vedette.wire.rdb;
+
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_EOF;
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_STRING;
+import static dev.vedette.wire.rdb.RdbFormat.MODULE_UINT;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A summary of a module's auxiliary record, which holds data outside of keys. Redis's search module writes such records
+ * even when it is unused.
+ *
+ * @param typeName the nine-character name of the module type
+ * @param count the number of indexes, or of dictionaries with terms; 0 for other content
+ * @param names the first names of those, shortened, one byte per char
+ */
+@ApiStatus.Internal
+public record ModuleRecord(String typeName, Content content, long count, List<String> names) {
+
+    /** The kind of data in a record. */
+    public enum Content {
+        /** A record of the search module without an index or a dictionary term. */
+        EMPTY,
+        SEARCH_INDEXES,
+        SEARCH_DICTIONARIES,
+        UNKNOWN
+    }
+
+    private static final String INDEXES_TYPE = "ft_index0";
+    private static final String DICTIONARIES_TYPE = "scdtype00";
+    private static final int NAMES_MAX = 5;
+    private static final int NAME_BYTES_MAX = 200;
+
+    /** Reads a record after its opcode. */
+    static ModuleRecord read(RdbInput in) throws IOException {
+        String typeName = OpaqueData.moduleName(in);
+        if (in.count64() != MODULE_UINT) {
+            throw in.corrupt("bad when_opcode");
+        }
+        in.count64();
+        long opcode = in.count64();
+        if (!typeName.equals(INDEXES_TYPE) && !typeName.equals(DICTIONARIES_TYPE)) {
+            return unknown(typeName, opcode, in);
+        } else if (opcode == MODULE_EOF) {
+            return empty(typeName);
+        } else if (opcode != MODULE_UINT) {
+            return unknown(typeName, opcode, in);
+        }
+        long count = in.count64();
+        return typeName.equals(INDEXES_TYPE) ? indexes(count, in) : dictionaries(in);
+    }
+
+    /** A definition starts with the index name. Its other fields vary by version, so later names cannot be found. */
+    private static ModuleRecord indexes(long count, RdbInput in) throws IOException {
+        long opcode = in.count64();
+        if (count == 0 && opcode == MODULE_EOF) {
+            return empty(INDEXES_TYPE);
+        } else if (count <= 0 || opcode != MODULE_STRING) {
+            return unknown(INDEXES_TYPE, opcode, in);
+        }
+        String first = name(in);
+        OpaqueData.skipModuleParts(in);
+        return new ModuleRecord(INDEXES_TYPE, Content.SEARCH_INDEXES, count, List.of(first));
+    }
+
+    /** A dictionary is a name, a number of terms, and a string and a score for each term. */
+    private static ModuleRecord dictionaries(RdbInput in) throws IOException {
+        List<String> names = new ArrayList<>();
+        long count = 0;
+        for (long opcode = in.count64(); opcode != MODULE_EOF; opcode = in.count64()) {
+            if (opcode != MODULE_STRING) {
+                return unknown(DICTIONARIES_TYPE, opcode, in);
+            }
+            String name = name(in);
+            long next = in.count64();
+            if (next == MODULE_UINT) {
+                if (in.count64() != 0 && count++ < NAMES_MAX) {
+                    names.add(name);
+                }
+            } else if (next == RdbFormat.MODULE_DOUBLE && count > 0) {
+                in.skip(Double.BYTES);
+            } else {
+                return unknown(DICTIONARIES_TYPE, next, in);
+            }
+        }
+        return count == 0
+                ? empty(DICTIONARIES_TYPE)
+                : new ModuleRecord(DICTIONARIES_TYPE, Content.SEARCH_DICTIONARIES, count, List.copyOf(names));
+    }
+
+    /** Reads a name without its terminating NUL. */
+    private static String name(RdbInput in) throws IOException {
+        byte[] bytes = in.string();
+        int length = bytes.length > 0 && bytes[bytes.length - 1] == 0 ? bytes.length - 1 : bytes.length;
+        return new String(bytes, 0, Math.min(length, NAME_BYTES_MAX), StandardCharsets.ISO_8859_1);
+    }
+
+    private static ModuleRecord empty(String typeName) {
+        return new ModuleRecord(typeName, Content.EMPTY, 0, List.of());
+    }
+
+    /** Skips the rest of the record, starting with the field whose opcode has been read. */
+    private static ModuleRecord unknown(String typeName, long opcode, RdbInput in) throws IOException {
+        switch (Math.clamp(opcode, -1, Integer.MAX_VALUE)) {
+            case MODULE_EOF -> {}
+            case RdbFormat.MODULE_SINT, MODULE_UINT -> in.count64();
+            case RdbFormat.MODULE_FLOAT -> in.skip(Float.BYTES);
+            case RdbFormat.MODULE_DOUBLE -> in.skip(Double.BYTES);
+            case MODULE_STRING -> in.skipString();
+            default -> throw in.corrupt("unknown module opcode " + opcode);
+        }
+        if (opcode != MODULE_EOF) {
+            OpaqueData.skipModuleParts(in);
+        }
+        return new ModuleRecord(typeName, Content.UNKNOWN, 0, List.of());
+    }
+}
