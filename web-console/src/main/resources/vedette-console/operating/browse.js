@@ -4,7 +4,7 @@ import {t} from '../i18n.js';
 import {icon} from '../icons.js';
 import {bytes, count} from '../words.js';
 import {bulkDelete} from './bulk-delete.js';
-import {edit} from './edit.js';
+import {edit, TYPES} from './edit.js';
 import {ExportButtons} from './export.js';
 import {keysHref} from './family.js';
 import {badge, data, hint, memo, panel, pending, scanStatus, sent, table, timeToLive, typeBadge} from './parts.js';
@@ -93,7 +93,7 @@ export const Browse = memo(({id, reader, master, shards, name, ...place}) => {
   return h('div', {class: 'halves browse'},
     panel('key-list', '',
       h('div', {class: 'controls toolbar'},
-        h('button', {id: 'new-key', onClick: () => change({action: 'create', key: prefix, type: type || 'string'})}, icon('add'), t('ui.new-key')),
+        h('button', {id: 'new-key', onClick: () => change({action: 'create', key: prefix, type: Object.hasOwn(TYPES, type) ? type : 'string'})}, icon('add'), t('ui.new-key')),
         h(ExportButtons, {name: 'keys', rows: allKeys}),
         h('button', {id: 'delete-matching', class: 'danger last', onClick: purge}, icon('remove'), `${t('ui.delete-matching')}…`)),
       scanStatus(scan, scan.complete ? t('ui.n-keys', {n: found}) : t('ui.keys-so-far-keys', {keys: found})),

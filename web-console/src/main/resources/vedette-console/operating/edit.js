@@ -2,7 +2,7 @@
 import {post} from '../api.js';
 import {modal} from '../confirm.js';
 import {t} from '../i18n.js';
-import {data, form, hint, input, problem, select} from './parts.js';
+import {data, form, hint, input, JSON_TYPE, problem, select, typeOptions} from './parts.js';
 import {useAction} from './requests.js';
 
 const {h} = window.preact;
@@ -16,6 +16,7 @@ export const TYPES = {
   set: {name: t('ui.member'), named: true},
   zset: {name: t('ui.member'), value: t('ui.score'), named: true},
   stream: {name: 'ID', value: t('ui.fields')},
+  [JSON_TYPE]: {name: t('ui.json-path'), value: t('ui.json-value')},
 };
 
 const TITLES = {
@@ -36,10 +37,11 @@ function fields(draft, set) {
   const seconds = () => line(t('ui.seconds-empty-for-no'), 'seconds', {type: 'number', min: 1});
   switch (draft.action) {
     case 'create': return [line(t('ui.key'), 'key', {required: true}),
-      select(t('ui.type'), draft.type, set('type'), Object.keys(TYPES).map(type => [type, type]), 'edit-type'), element()];
-    case 'add': return element();
+      select(t('ui.type'), draft.type, set('type'), typeOptions(Object.keys(TYPES)), 'edit-type'), element()];
+    case 'add': return [draft.path && h('p', {class: 'clamp'}, `${labels.name}: `, data(draft.path)),
+      draft.container === 'object' && line(t('ui.json-member'), 'name'), element()];
     case 'replace': return [which(), value(labels.value ?? labels.name), escapes];
-    case 'remove': return which();
+    case 'remove': return [which(), draft.preview && h('pre', {class: 'clamp', tabIndex: 0}, data(draft.preview))];
     case 'expire': return seconds();
     case 'expire-field': return [which(), seconds()];
     case 'rename': return line(t('ui.new-name'), 'name', {required: true});

@@ -3,6 +3,7 @@ import {post} from '../api.js';
 import {t} from '../i18n.js';
 import {icon} from '../icons.js';
 import {h, useState} from '../preact.js';
+import {plainText} from './formats.js';
 import {problem} from './parts.js';
 import {useAction} from './requests.js';
 
@@ -22,12 +23,20 @@ function csvCell(value) {
   return `"${formula ? '\'' : ''}${text.replaceAll('"', '""')}"`;
 }
 
-/** @type {Record<string, {type: string, encode: (rows: Row[]) => string}>} */
+/** @param {string} json */
+const withoutMarkup = json => json.replace(/[<>&]/g, sign => `\\u00${sign.charCodeAt(0).toString(16)}`);
+
+/** @typedef {Record<string, {type: string, encode: (rows: Row[]) => string}>} Formats */
+
+/**
+ * Exports a JSON document as itself.
+ * @type {Formats}
+ */
+export const DOCUMENT_FORMATS = {json: {type: 'application/json', encode: rows => withoutMarkup(plainText(String(rows[0].value)))}};
+
+/** @type {Formats} */
 const FORMATS = {
-  json: {
-    type: 'application/json',
-    encode: rows => JSON.stringify(rows, null, 2).replace(/[<>&]/g, sign => `\\u00${sign.charCodeAt(0).toString(16)}`),
-  },
+  json: {type: 'application/json', encode: rows => withoutMarkup(JSON.stringify(rows, null, 2))},
   csv: {
     type: 'text/csv',
     // The byte-order mark makes Excel read UTF-8.
@@ -58,16 +67,16 @@ export async function readWhole(request, signal) {
   return [...elements.values()];
 }
 
-/** @param {{name: string, rows: (signal: AbortSignal) => Promise<Row[]> | Row[]}} props */
-export function ExportButtons({name, rows}) {
+/** @param {{name: string, rows: (signal: AbortSignal) => Promise<Row[]> | Row[], formats?: Formats}} props */
+export function ExportButtons({name, rows, formats = FORMATS}) {
   const action = /** @type {{busy?: boolean, error?: Error, run: Function}} */ (useAction());
   const download = (/** @type {string} */ format) => action.run(async (/** @type {AbortSignal} */ signal) => {
-    const url = URL.createObjectURL(new Blob([FORMATS[format].encode(await rows(signal))], {type: FORMATS[format].type}));
+    const url = URL.createObjectURL(new Blob([formats[format].encode(await rows(signal))], {type: formats[format].type}));
     Object.assign(document.createElement('a'), {href: url, download: `${name.replace(/[^\p{L}\p{N}]+/gu, '_').slice(0, 80) || 'key'}.${format}`}).click();
     setTimeout(() => URL.revokeObjectURL(url), 60_000);
   });
   return [
-    Object.keys(FORMATS).map(format => h('button', {
+    Object.keys(formats).map(format => h('button', {
       type: 'button', 'data-export': format, 'aria-busy': action.busy, 'aria-label': t('ui.export-as-format', {format: format.toUpperCase()}), onClick: () => download(format),
     }, icon('download'), format.toUpperCase())),
     problem(action.error),

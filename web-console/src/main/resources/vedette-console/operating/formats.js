@@ -53,6 +53,14 @@ export function indentedJson(escaped) {
   } catch {
     return undefined;
   }
+  return indented(text);
+}
+
+/**
+ * Indents valid JSON, with or without escapes.
+ * @param {string} text
+ */
+export function indented(text) {
   let depth = 0;
   const newLine = () => `\n${INDENT.repeat(Math.min(depth, DEPTH_MAX))}`;
   return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, token => {

@@ -7,7 +7,7 @@ import {TYPES} from './edit.js';
 import {databasesOf, familyOf, keysHref, serversOf, useReader} from './family.js';
 import {Hottest} from './hottest.js';
 import {NoNode} from './node.js';
-import {data, form, input, nodeName, panel, select, tabs} from './parts.js';
+import {data, form, input, MODULE_TYPES, nodeName, panel, select, tabs, typeOptions} from './parts.js';
 import {Traffic} from './traffic.js';
 import {Usage} from './usage.js';
 
@@ -30,7 +30,7 @@ function PrefixForm({place, move, filters}) {
     input(t('ui.prefix'), prefix, setPrefix, {id: 'prefix', type: 'search', placeholder: t('ui.such-as-user')}),
     filters && [
       input(t('ui.pattern'), match, setMatch, {id: 'match', type: 'search', placeholder: t('ui.glob-such-as-cart')}),
-      select(t('ui.type'), place.type, type => move({prefix, separator, match, type}), [['', t('ui.all-types')], ...Object.keys(TYPES).map(type => [type, type])], 'type'),
+      select(t('ui.type'), place.type, type => move({prefix, separator, match, type}), [['', t('ui.all-types')], ...typeOptions([...new Set([...Object.keys(TYPES), ...MODULE_TYPES.keys()])])], 'type'),
     ],
     input(t('ui.separator'), separator, setSeparator, {size: 2, placeholder: ':'}),
     h('button', {class: 'primary'}, t('ui.search')),

@@ -23,7 +23,18 @@ export const badge = (level, text) => h('span', {class: `badge ${level}`}, text)
 
 const TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream'];
 
-export const typeBadge = type => h('span', {class: `badge key-type ${TYPES.includes(type) ? type : 'off'}`}, type);
+export const JSON_TYPE = 'ReJSON-RL';
+
+/** Readable names for the replies of TYPE to module types. */
+export const MODULE_TYPES = new Map([
+  [JSON_TYPE, 'json'], ['MBbloom--', 'bloom'], ['MBbloomCF', 'cuckoo'], ['CMSk-TYPE', 'cms'], ['TopK-TYPE', 'top-k'], ['TDIS-TYPE', 't-digest'],
+]);
+
+export const typeOptions = types => types.map(type => [type, MODULE_TYPES.get(type) ?? type]);
+
+export const typeBadge = type => (MODULE_TYPES.has(type)
+  ? h('span', {class: `badge key-type ${type === JSON_TYPE ? 'hash' : 'set'}`, title: type}, MODULE_TYPES.get(type))
+  : h('span', {class: `badge key-type ${TYPES.includes(type) ? type : 'off'}`}, type));
 
 export const hint = (...text) => h('p', {class: 'hint'}, ...text);
 

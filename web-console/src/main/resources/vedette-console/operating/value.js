@@ -4,10 +4,12 @@ import {icon} from '../icons.js';
 import {bytes, count} from '../words.js';
 import {ConsumerGroups} from './consumer-groups.js';
 import {TYPES} from './edit.js';
-import {CopyButton, ExportButtons, readWhole} from './export.js';
+import {CopyButton, DOCUMENT_FORMATS, ExportButtons, readWhole} from './export.js';
 import {hexDump, indentedJson, plainText} from './formats.js';
-import {badge, data, facts, form, hint, input, pending, refresh, table, timeToLive, typeBadge} from './parts.js';
+import {JsonTree} from './json-tree.js';
+import {badge, data, facts, form, hint, input, JSON_TYPE, pending, problem, refresh, table, timeToLive, typeBadge} from './parts.js';
 import {useAnswer} from './requests.js';
+import {Sketch} from './sketch.js';
 
 const {h} = window.preact;
 const {useEffect, useRef, useState} = window.preactHooks;
@@ -48,7 +50,7 @@ function elements({type, rows}, button, format) {
 
 /** The rows of an export, with the usual name for each column. */
 function exported(type, rows) {
-  if (type === 'string') return [{value: rows.map(row => row.value).join('')}];
+  if (type === 'string' || type === JSON_TYPE) return [{value: rows.map(row => row.value).join('')}];
   return rows.map(({name, value, ttl, fields}) => ({
     hash: {field: name, value, ttlMillis: ttl ?? -1}, list: {index: Number(name), value}, set: {member: name}, zset: {member: name, score: value}, stream: {id: name, fields},
   })[type]);
@@ -84,26 +86,31 @@ export function Value({node, master, db, name, version, change, onRead}) {
     'data-edit': action, class: ICONS[action] === 'remove' ? 'danger' : '', title: label, 'aria-label': label,
     onClick: () => change({action, key: name, type: value?.type, ...more}),
   }, icon(ICONS[action]), !iconOnly && label);
+  const isJson = value?.type === JSON_TYPE;
   const allRows = async signal => exported(value.type, await readWhole({node, db, key: name}, signal));
-  const asText = async () => (value.type === 'string' ? plainText((await allRows())[0].value) : JSON.stringify(await allRows(), null, 2));
+  const asText = async () => (value.type === 'string' || isJson ? plainText((await allRows())[0].value) : JSON.stringify(await allRows(), null, 2));
   const groups = value?.type === 'stream' && part === 'groups';
   const searched = SEARCHED.includes(value?.type);
   const find = () => {
     if (searched) setMatch(typed);
     turn(searched || !typed ? [''] : ['', typed]);
   };
+  const content = () => {
+    if (value.parameters) return h(Sketch, {type: value.type, parameters: value.parameters, estimates: value.estimates});
+    return value.rows ? elements(value, button, format) : hint(t('ui.type-belongs-module-use'));
+  };
   return [
     h('div', {class: 'panelhead'}, value && typeBadge(value.type),
       h('h2', {ref: heading, tabIndex: name.length > 200 ? 0 : -1, class: 'clamp grow'}, data(name)), h(CopyButton, {id: 'copy-key', label: t('ui.copy-name'), text: () => plainText(name)})),
     value && facts([
-      [t('ui.length'), count(value.length)],
+      value.length !== undefined && [t('ui.length'), count(value.length)],
       [t('ui.memory'), bytes(value.bytes)],
       [t('ui.time-to-live'), h('span', {id: 'ttl'}, value.ttl < 0 ? t('ui.no-expiry') : timeToLive(value.ttl))],
       [t('ui.read-from'), node],
     ]),
     h('div', {class: 'controls toolbar'},
       // An edit replaces one 32 KiB piece, which the JSON view of a longer string does not show.
-      value?.rows && (value.type === 'string' ? (!whole || value.length <= 32 << 10) && button('replace', t('ui.edit'), value.rows[0]) : button('add', t('ui.add'))),
+      value?.rows && !isJson && (value.type === 'string' ? (!whole || value.length <= 32 << 10) && button('replace', t('ui.edit'), value.rows[0]) : button('add', t('ui.add'))),
       !gone && [
         button('expire', t('ui.time-to-live'), {seconds: secondsOf(value?.ttl)}),
         button('rename', t('ui.rename'), {name}),
@@ -113,16 +120,19 @@ export function Value({node, master, db, name, version, change, onRead}) {
       page.error?.status === 502 && !rows && h('button', {onClick: () => setRows(1)}, t('ui.try-smaller-pages'))),
     value?.rows && h('div', {class: 'controls toolbar'},
       value.type === 'stream' && choice(t('ui.show'), part, setPart, [['entries', t('ui.entries')], ['groups', t('ui.consumer-groups')]]),
-      !groups && choice(t('ui.format'), format, setFormat, FORMATS),
+      !groups && !isJson && choice(t('ui.format'), format, setFormat, FORMATS),
       h('span', {class: 'grow'}),
       h(CopyButton, {id: 'copy-value', label: t('ui.copy'), text: asText}),
-      h(ExportButtons, {name, rows: allRows})),
+      h(ExportButtons, {name, rows: allRows, formats: isJson ? DOCUMENT_FORMATS : undefined})),
     !groups && !whole && value?.rows && (value.next || cursors.length > 1 || match || value.rows.length > 20) && form(find, {},
       input(searched ? t('ui.pattern') : TYPES[value.type].name, typed, setTyped, {id: 'seek', size: 12, placeholder: searched ? 'user*' : cursors.at(-1) || '0'}),
       h('button', null, searched ? t('ui.search') : t('ui.go')),
       h('button', {type: 'button', id: 'previous-page', disabled: cursors.length === 1, onClick: () => turn(cursors.slice(0, -1))}, t('ui.previous-page')),
       h('button', {type: 'button', id: 'next-page', disabled: !value.next, onClick: () => page.answer && turn([...cursors, value.next])}, t('ui.next-page'))),
     // Replicas do not track a consumer's idle time.
-    groups ? h(ConsumerGroups, {stream: {node: master, db, key: name}}) : pending(page) || (value.rows ? elements(value, button, format) : hint(t('ui.type-belongs-module-use'))),
+    groups && h(ConsumerGroups, {stream: {node: master, db, key: name}}),
+    // The tree stays during a reload, so that it remains expanded.
+    isJson && [problem(page.error), h(JsonTree, {source: {node, db, key: name}, rows: value.rows, change})],
+    !groups && !isJson && (pending(page) || content()),
   ];
 }

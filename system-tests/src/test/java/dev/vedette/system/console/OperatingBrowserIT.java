@@ -551,6 +551,84 @@ class OperatingBrowserIT {
                 new JsonArray(exported).stream().anyMatch(row -> MARKUP.equals(((JsonObject) row).getString("value"))));
     }
 
+    /** Returns the selector of the tree's row with this JSONPath. */
+    private static String jsonRow(String path) {
+        return "[data-path='" + path.replace("\\", "\\\\") + "'] ";
+    }
+
+    private static void saveEdit(String value) {
+        overwrite("#edit-value", value);
+        browser.click("#edit-save");
+    }
+
+    @Test
+    void aJsonDocumentIsEditedAsATree() throws Exception {
+        ask(master, "JSON.SET", "order:1", "$", """
+                {"id":9007199254740993,"paid":false,"note":null,"a \\"b\\".*":"%s","empty":{},
+                 "customer":{"name":"张三","tags":["new","vip"]},"scan":"%s","lines":[%s0]}""".formatted(MARKUP, "x".repeat(40_000), "1.5,".repeat(50)));
+        browser.go("keys/" + id(master) + "?prefix=order:&key=order:1&from=" + id(master));
+        browser.awaitText(jsonRow("$[\"id\"]"), "9007199254740993");
+        browser.awaitText(jsonRow("$[\"scan\"]"), "string of 39");
+        browser.click(jsonRow("$[\"customer\"]") + "[aria-expanded]");
+        String tags = "$[\"customer\"][\"tags\"]";
+        browser.type(jsonRow(tags) + "[aria-expanded]", Keys.ENTER);
+        browser.awaitText(jsonRow(tags + "[1]"), "vip");
+        look("json");
+        assertEquals(
+                new JsonObject(ask(master, "JSON.GET", "order:1")),
+                new JsonObject(download("#value [data-export=json]", "order_1.json")));
+
+        String quoted = jsonRow("$[\"a \\\"b\\\".*\"]");
+        browser.click(quoted + "[data-edit=replace]");
+        saveEdit("not JSON");
+        browser.awaitText("#edit [role=alert]", "line 1");
+        saveEdit("[1]");
+        browser.awaitText(quoted, "[1]");
+        browser.click(jsonRow(tags) + "[data-edit=add]");
+        saveEdit("\"third\"");
+        browser.awaitText(jsonRow(tags + "[2]"), "third");
+        browser.click(jsonRow("$[\"empty\"]") + "[data-edit=add]");
+        browser.type("#edit-name", "inner");
+        look("json-add");
+        saveEdit("true");
+        browser.awaitText(jsonRow("$[\"empty\"][\"inner\"]"), "true");
+        browser.click(jsonRow("$[\"lines\"]") + "[aria-expanded]");
+        browser.click("#json-tree [data-page=right]");
+        browser.click(jsonRow("$[\"lines\"][50]") + "[data-edit=remove]");
+        browser.click("#edit-save");
+        browser.awaitText(jsonRow("$[\"lines\"][49]"), "1.5");
+        browser.click(jsonRow("$[\"customer\"]") + "[data-edit=replace]");
+        assertTrue(String.valueOf(browser.find("#edit-value").getDomProperty("value"))
+                .startsWith("{\n  \"name\": \"张三\""));
+        ask(master, "JSON.ARRPOP", "order:1", "$.customer.tags", "0");
+        saveEdit("{}");
+        browser.awaitText("#edit", "The value has changed");
+        assertEquals("[[\"vip\",\"third\"]]", ask(master, "JSON.GET", "order:1", "$.customer.tags"));
+        browser.go("audit");
+        assertTrue(browser.awaitText("#audit tbody tr", "refused: changed").contains("JSON.SET"));
+    }
+
+    @Test
+    void filtersAndSketchesAreSummarized() throws Exception {
+        ask(master, "EVAL", """
+                redis.call('BF.RESERVE', 'sketch:bf', 0.01, 4321) redis.call('CF.RESERVE', 'sketch:cf', 100)
+                redis.call('CMS.INITBYDIM', 'sketch:cms', 765, 3) redis.call('TDIGEST.CREATE', 'sketch:td')
+                redis.call('TDIGEST.ADD', 'sketch:td', 1, 2, 987.5) redis.call('TOPK.RESERVE', 'sketch:top', 3)
+                return redis.call('TOPK.INCRBY', 'sketch:top', ARGV[1], 42, 'second', 7)""", "0", MARKUP);
+        browser.go("keys/" + id(master) + "?prefix=sketch:&from=" + id(master));
+        for (String pair : List.of("bf 4321", "cf Bucket size", "cms 765", "td 987.5", "top " + MARKUP)) {
+            String[] keyAndText = pair.split(" ", 2);
+            browser.click("#key-rows a[href$=" + keyAndText[0] + "]");
+            browser.awaitText("#value", keyAndText[1]);
+        }
+        look("sketch");
+        browser.type("#type", "bloom");
+        browser.awaitMatch(
+                "the keys",
+                () -> browser.text("#key-rows"),
+                text -> text.contains("BLOOM") && !text.contains("CUCKOO"));
+    }
+
     @Test
     void fieldTtlsAndConsumerGroupsAreShown() throws Exception {
         ask(master, "HSET", "login", "token", "t");

@@ -26,6 +26,7 @@ record Edit(List<String> command, String unchanged) {
     private static final String STALE = "changed";
     private static final String GONE = "missing";
     private static final String TAKEN = "exists";
+    private static final String READ_JSON = "redis.call('JSON.GET', key, name)";
 
     /** Builds the edit from the request's {@code action}, {@code type}, {@code key}, {@code name} and {@code value}. */
     static Edit of(ApiRequest request) {
@@ -60,6 +61,9 @@ record Edit(List<String> command, String unchanged) {
         if (request.text("type").equals("string")) {
             return new Edit(List.of("SET", key, field(request, "value"), "NX"), TAKEN);
         }
+        if (request.text("type").equals(JsonTree.TYPE)) {
+            return new Edit(List.of("JSON.SET", key, JsonTree.ROOT, field(request, "value"), "NX"), TAKEN);
+        }
         List<String> eval =
                 List.of("EVAL", "return redis.call('EXISTS', KEYS[1]) == 0 and redis.call(unpack(ARGV))", "1", key);
         return new Edit(
@@ -67,6 +71,9 @@ record Edit(List<String> command, String unchanged) {
     }
 
     private static Edit add(ApiRequest request, String key) {
+        if (request.text("type").equals(JsonTree.TYPE)) {
+            return addToDocument(request, key);
+        }
         return new Edit(
                 switch (request.text("type")) {
                     case "list" -> List.of("RPUSH", key, field(request, "value"));
@@ -81,6 +88,30 @@ record Edit(List<String> command, String unchanged) {
                     default -> throw unknown();
                 },
                 TAKEN);
+    }
+
+    /** Adds to the object or array at the request's {@code path}. */
+    private static Edit addToDocument(ApiRequest request, String key) {
+        String path = field(request, "path");
+        String value = field(request, "value");
+        return switch (request.text("container")) {
+            case "object" ->
+                new Edit(
+                        List.of("JSON.SET", key, JsonTree.memberPath(path, field(request, "name")), value, "NX"),
+                        TAKEN);
+            // The script turns an empty list of matches into nil.
+            case "array" ->
+                new Edit(
+                        List.of(
+                                "EVAL",
+                                "return redis.call('JSON.ARRAPPEND', KEYS[1], ARGV[1], ARGV[2])[1]",
+                                "1",
+                                key,
+                                path,
+                                value),
+                        GONE);
+            default -> throw unknown();
+        };
     }
 
     private static Stream<String> streamField(String line) {
@@ -135,6 +166,9 @@ record Edit(List<String> command, String unchanged) {
                         "ZADD",
                         "redis.call('ZSCORE', key, name)",
                         "redis.call('ZADD', key, value, name)");
+            case JsonTree.TYPE -> guarded(request, key, value, "JSON.SET", READ_JSON, """
+                    local set = redis.pcall('JSON.SET', key, name, value)
+                    if set.err then return set end""");
             default -> throw unknown();
         };
     }
@@ -154,6 +188,7 @@ record Edit(List<String> command, String unchanged) {
             case "hash" -> new Edit(List.of("HDEL", key, name), GONE);
             case "set" -> new Edit(List.of("SREM", key, name), GONE);
             case "zset" -> new Edit(List.of("ZREM", key, name), GONE);
+            case JsonTree.TYPE -> guarded(request, key, "", "JSON.DEL", READ_JSON, "redis.call('JSON.DEL', key, name)");
             case "stream" -> new Edit(List.of("XDEL", key, name), GONE);
             default -> throw unknown();
         };

@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * Hash rows also have a {@code ttl} if the server supports field expiration. With {@code whole}, as for an export, pages are larger and no element is truncated.
+ * {@link JsonTree} and {@link SketchSummary} read the module types.
  */
 public final class Values {
 
@@ -70,7 +71,7 @@ public final class Values {
     }
 
     /**
-     * Reads the page of the request's {@code key} that starts at {@code cursor}. Values of module types have no rows.
+     * Reads the page of the request's {@code key} that starts at {@code cursor}. Values of unknown module types have no rows.
      */
     public static Future<JsonObject> read(Nodes nodes, ApiRequest request) {
         return nodes.with(request, node -> new Values(node, request).read());
@@ -82,6 +83,11 @@ public final class Values {
                 throw new Refusal(404, Message.of("key.missing", "node", node.id()));
             }
             KeyFacts facts = found.getFirst();
+            if (facts.type().equals(JsonTree.TYPE)) {
+                return new JsonTree(node, key).read(request, position(), rows).map(facts.toJson()::mergeIn);
+            } else if (SketchSummary.covers(facts.type())) {
+                return SketchSummary.read(node, key, facts.type()).map(facts.toJson()::mergeIn);
+            }
             String lengthCommand = LENGTH_COMMANDS.get(facts.type());
             if (lengthCommand == null) {
                 return Future.succeededFuture(facts.toJson());
@@ -206,7 +212,7 @@ public final class Values {
     }
 
     /** Computes the digest with which an edit identifies the value that it replaces. Lua scripts offer only SHA-1. */
-    private static String sha1(String bytes) {
+    static String sha1(String bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(ByteText.bytes(bytes)));
         } catch (NoSuchAlgorithmException e) {

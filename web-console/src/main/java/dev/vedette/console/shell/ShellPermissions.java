@@ -50,7 +50,8 @@ final class ShellPermissions {
                             "INFO-CACHE",
                             "FAILOVER"));
 
-    private static final Pattern PLAIN_NAME = Pattern.compile("[A-Z_]+");
+    /** The core commands, and those of JSON and the probabilistic types. */
+    private static final Pattern KNOWN_NAME = Pattern.compile("((JSON|BF|CF|CMS|TOPK|TDIGEST)\\.)?[A-Z_]+");
 
     private ShellPermissions() {}
 
@@ -60,8 +61,8 @@ final class ShellPermissions {
         Set<String> allowed = FOR_OPERATORS.get(name);
         boolean administrative = ADMINISTRATIVE.contains(name)
                 || allowed != null && !allowed.contains(first) && !isQuorumStatus(command)
-                // The effects of module commands are unknown.
-                || !PLAIN_NAME.matcher(name).matches()
+                // The effects of other modules' commands are unknown.
+                || !KNOWN_NAME.matcher(name).matches()
                 // Sentinels accept configuration updates from this channel.
                 || name.equals("PUBLISH") && first.startsWith("__SENTINEL__");
         return administrative ? Role.ADMINISTRATOR : Role.OPERATOR;

@@ -12,6 +12,8 @@ class ShellPermissionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "JSON.DEL k",
+                "bf.add k v",
                 "get k",
                 "DEL k",
                 "BGSAVE",
@@ -36,7 +38,7 @@ class ShellPermissionsTest {
                 "SENTINEL REMOVE m",
                 "EVAL s 0",
                 "FUNCTION LOAD x",
-                "JSON.DEL k",
+                "FT.DROPINDEX i",
                 "PUBLISH __sentinel__:hello x"
             })
     void theRestIsForAdministrators(String line) {
