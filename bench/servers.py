@@ -36,10 +36,7 @@ class Server:
         config = os.path.join(self.directory, "server.conf")
         with open(config, "w") as file:
             file.write(config_text)
-        self.process = subprocess.Popen(
-            [program, config, "--port", str(self.port), "--bind", "127.0.0.1", "--dir", self.directory, "--save", "",
-             "--enable-debug-command", "yes", *options],
-            stdout=self.log, stderr=subprocess.STDOUT)
+        self.process = subprocess.Popen([program, *self.arguments(config), *options], stdout=self.log, stderr=subprocess.STDOUT)
         deadline = time.time() + 60
         while True:
             try:
@@ -50,6 +47,11 @@ class Server:
             if self.process.poll() is not None or time.time() > deadline:
                 raise SystemExit("%s did not start; see %s" % (name, self.log.name))
             time.sleep(0.005)
+
+    def arguments(self, config: str) -> list[str]:
+        """Returns the command line between the program and the caller's options."""
+        return [config, "--port", str(self.port), "--bind", "127.0.0.1", "--dir", self.directory, "--save", "",
+                "--enable-debug-command", "yes"]
 
     def warmed_up(self):
         """Waits until Vedette's warm-up is over (INFO warm_up); Redis has none. Answers the server."""

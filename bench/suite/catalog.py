@@ -28,6 +28,7 @@ BENCHMARKS = {
     "cores": Benchmark("cores.py", "CPU per thread with I/O threads; 10 min, or 2 with --short", writes_page=True),
     "tls": Benchmark("tls.py", "SET and GET over TLS; 4 min", usage_only=True),
     "scripts": Benchmark("scripts.py", "EVALSHA of a rate limiter and of BullMQ jobs; needs npm; 2 min"),
+    "documents": Benchmark("documents.py", "JSON and BF.ADD beside Kvrocks, hashes and sets; 3 min", ()),
     "proportion": Benchmark("proportion.py", "Commands that scale worse than in the peer; 30 min"),
     "latency": Benchmark("latency.py", "Latency at a fixed rate, also during snapshots and expiry; 10 min", load_generator=True,
                          usage_only=True),
