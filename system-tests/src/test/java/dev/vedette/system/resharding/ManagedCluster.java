@@ -31,7 +31,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Starts cluster-mode servers, and runs {@code vedette cluster} and test clients against them. */
-final class ManagedCluster implements AutoCloseable {
+public final class ManagedCluster implements AutoCloseable {
 
     final Servers servers;
 
@@ -41,7 +41,7 @@ final class ManagedCluster implements AutoCloseable {
     /** The password that the servers require, or null. */
     private final @Nullable String password;
 
-    ManagedCluster(Path directory, @Nullable String password) {
+    public ManagedCluster(Path directory, @Nullable String password) {
         this.servers = new Servers(directory);
         this.directory = directory;
         this.password = password;
@@ -70,7 +70,7 @@ final class ManagedCluster implements AutoCloseable {
     }
 
     /** Starts servers in this JVM, which is faster. The nodes returned have no process to signal or to wait for. */
-    List<Node> start(int count, String... config) throws IOException, FatalConfigException {
+    public List<Node> start(int count, String... config) throws IOException, FatalConfigException {
         List<Node> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Path home = directory.resolve("embedded" + stops.size());
@@ -98,7 +98,7 @@ final class ManagedCluster implements AutoCloseable {
     }
 
     /** Runs the tool in this JVM, which is faster. It must exit with this status and print this text. */
-    void expect(int status, String text, Object... arguments) {
+    public void expect(int status, String text, Object... arguments) {
         StringWriter printed = new StringWriter();
         assertEquals(status, ClusterCommand.execute(words(arguments), new PrintWriter(printed)), printed::toString);
         assertTrue(printed.toString().contains(text), printed::toString);
