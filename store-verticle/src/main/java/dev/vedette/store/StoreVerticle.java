@@ -7,6 +7,7 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.commands.Args;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.config.BuiltInModules;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
@@ -103,6 +104,9 @@ public final class StoreVerticle extends VerticleBase {
     public Future<?> start() {
         vertx.executeBlocking(Scheduling::prepare).onSuccess(prepared -> Scheduling.useShortTimeSlice());
         LocalCodec.register(vertx.eventBus());
+        for (String notice : BuiltInModules.notices(config)) {
+            log.log(Level.INFO, notice + ".");
+        }
         for (MissingFeatures.Finding finding : MissingFeatures.in(config)) {
             log.log(Level.WARNING, finding.text() + ".");
         }

@@ -78,6 +78,11 @@ public final class LocalServerEngine implements ServerEngine {
     }
 
     @Override
+    public boolean isModuleSetting(String name) {
+        return Directives.isModuleSetting(name);
+    }
+
+    @Override
     public boolean hasCommand(String name) {
         return CommandSyntax.isDeclared(name) || OfModules.NAMES.contains(name);
     }

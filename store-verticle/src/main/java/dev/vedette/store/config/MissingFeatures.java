@@ -69,9 +69,14 @@ public final class MissingFeatures {
             if (!line.words().getFirst().equals("loadmodule")) {
                 continue; // a setting of a module
             }
-            findings.add(new Finding("Module " + line.words().get(1)
-                    + " was not loaded because modules are not supported. Its commands are"
-                    + " unavailable; its data is kept, saved and replicated unchanged"));
+            String path = line.words().get(1);
+            if (!BuiltInModules.isBuiltIn(path)) {
+                findings.add(new Finding("Module " + path + " was not loaded because Vedette cannot load modules. Its"
+                        + " commands are unavailable; its keys are kept, saved and replicated unchanged"));
+            } else if (line.words().size() > 2) {
+                findings.add(new Finding("The arguments of module " + path + " are ignored. Set the defaults of"
+                        + " filters with the bf-* and cf-* directives"));
+            }
         }
         for (String name : List.of("shutdown-on-sigterm", "shutdown-on-sigint")) {
             if (config.getString(name).contains("failover")) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,9 @@ final class SourceCheck {
 
     /** These describe the source's host or role, and parsing them would access this machine's files. */
     private static final Set<String> LOCAL_DIRECTIVES = Set.of("dir", "logfile", "replicaof");
+
+    /** Valkey's names for built-in features, and a module that Redis always lists, whose keys are reported instead. */
+    private static final Set<String> UNREPORTED_MODULES = Set.of("lua", "json", "vectorset");
 
     private static final Pattern COMMAND_STAT = Pattern.compile("cmdstat_(.+):calls=([1-9]\\d*),.*");
 
@@ -125,14 +129,21 @@ final class SourceCheck {
     }
 
     private void modules() throws IOException {
+        List<String> builtIn = moduleNames(vedette.call(List.of("MODULE", "LIST")));
         // A server without the MODULE command shows its modules through their data and commands.
-        for (Reply module : source.call("MODULE", "LIST").elements()) {
-            List<Reply> fields = module.elements();
-            String name = fields.size() > 1 ? text(fields.get(1)) : "";
-            if (!name.equals("lua") && !name.equals("vectorset")) {
-                report.note("the module " + name + " is loaded on the source, and Vedette has no modules");
+        for (String name : moduleNames(source.call("MODULE", "LIST"))) {
+            if (!builtIn.contains(name) && !UNREPORTED_MODULES.contains(name)) {
+                report.note("the module " + name + " is loaded on the source, and Vedette lacks it");
             }
         }
+    }
+
+    private static List<String> moduleNames(Reply moduleList) {
+        return moduleList.elements().stream()
+                .map(Reply::elements)
+                .filter(fields -> fields.size() > 1)
+                .map(fields -> text(fields.get(1)))
+                .toList();
     }
 
     private void commands() throws IOException {
@@ -156,14 +167,20 @@ final class SourceCheck {
             values.put(ByteText.lower(text(pairs.get(i))), text(pairs.get(i + 1)));
         }
         Set<String> seen = new HashSet<>();
+        Set<String> moduleSettings = new TreeSet<>();
         values.forEach((name, value) -> {
             String directive = ServerEngine.get().directiveName(name);
-            if (directive == null) {
+            if (directive == null && ServerEngine.get().isModuleSetting(name)) {
+                moduleSettings.add(name.replaceFirst("([.-]).*", "$1*"));
+            } else if (directive == null) {
                 report.note("Vedette does not know the directive " + name + "; remove it from the configuration file");
             } else if (!value.isEmpty() && !LOCAL_DIRECTIVES.contains(directive) && seen.add(directive)) {
                 directive(name, value);
             }
         });
+        if (!moduleSettings.isEmpty()) {
+            report.note("Vedette ignores the module settings " + String.join(", ", moduleSettings));
+        }
     }
 
     private void directive(String name, String value) {

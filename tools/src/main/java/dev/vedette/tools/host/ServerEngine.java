@@ -42,6 +42,9 @@ public interface ServerEngine {
     @Nullable
     String directiveName(String name);
 
+    /** Returns whether a lower-case name has the form of a module's setting, which a configuration file may contain. */
+    boolean isModuleSetting(String name);
+
     /** Returns whether a server has a command with this lower-case name. */
     boolean hasCommand(String name);
 
