@@ -5,6 +5,7 @@ import dev.vedette.acl.User;
 import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.commands.Args;
 import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.sharding.ShardedMode;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.CurrentEncryption;
 import dev.vedette.store.state.instance.Settings;
@@ -51,8 +52,8 @@ final class VoterView implements ClusterNode {
                 config.bindAddresses(),
                 config.getInt("cluster-port") != 0 ? config.getInt("cluster-port") : base + CLUSTER_PORT_OFFSET,
                 config.getString("bind-source-addr"),
-                config.getString("cluster-announce-ip"),
-                config.getLong("cluster-node-timeout"),
+                new ShardedMode.Settings(
+                        config.getLong("cluster-node-timeout"), config.getString("cluster-announce-ip")),
                 config.getLong("voter-election-timeout"),
                 config.peerLogin());
     }

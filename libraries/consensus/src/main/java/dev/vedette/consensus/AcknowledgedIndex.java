@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import dev.vedette.file.Fsync;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -22,22 +23,18 @@ final class AcknowledgedIndex implements Closeable {
     private final RandomAccessFile file;
     private long index;
 
-    private AcknowledgedIndex(RandomAccessFile file, long index) {
-        this.file = file;
-        this.index = index;
+    AcknowledgedIndex(Path path) throws IOException {
+        index = read(path);
+        file = new RandomAccessFile(path.toFile(), "rw");
     }
 
     /** Creates the file for an empty log. */
     static void create(Path path) throws IOException {
-        try (AcknowledgedIndex empty = new AcknowledgedIndex(new RandomAccessFile(path.toFile(), "rw"), -1)) {
-            empty.write(-1);
-            empty.file.getFD().sync();
-        }
+        Fsync.path(Files.write(path, encode(-1)));
     }
 
-    static AcknowledgedIndex open(Path path) throws IOException {
-        long stored = read(path);
-        return new AcknowledgedIndex(new RandomAccessFile(path.toFile(), "rw"), stored);
+    private static byte[] encode(long value) {
+        return ByteBuffer.allocate(LENGTH).putLong(value).putLong(~value).array();
     }
 
     static long read(Path path) throws IOException {
@@ -68,7 +65,7 @@ final class AcknowledgedIndex implements Closeable {
 
     private void write(long value) throws IOException {
         file.seek(0);
-        file.write(ByteBuffer.allocate(LENGTH).putLong(value).putLong(~value).array());
+        file.write(encode(value));
         index = value;
     }
 

@@ -378,7 +378,8 @@ public final class ConsensusMember implements Log {
         Lifecycle.State state = lifecycle.state();
         RaftReplica replica = state.replica();
         if (replica != null && status.role() == Role.LEADER) {
-            replica.heartbeat(); // Ratis's own period follows the leader's timeout, which a follower may not share
+            // Ratis's own heartbeat period follows the leader's timeout, which a follower may not share.
+            replica.transport.announceCommit();
         }
         if (closed || suspension != null || System.nanoTime() - maintainedNs < MAINTENANCE_PERIOD_NS) {
             return;

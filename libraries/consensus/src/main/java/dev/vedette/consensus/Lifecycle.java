@@ -153,7 +153,7 @@ final class Lifecycle {
 
     private void run(String id, Founding founding, RaftReplica replica) {
         state = new State(id, founding, founding.groupId(), replica, null, false);
-        replica.connect();
+        replica.transport.open();
     }
 
     private void stop() throws IOException {

@@ -210,7 +210,8 @@ final class RaftFiles {
         }
     }
 
-    private static List<Path> list(Path directory) throws IOException {
+    /** Returns the entries, or none if the directory does not exist. */
+    static List<Path> list(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }

@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One running Ratis server. Thread-safe. Methods block unless they only return state. */
 final class RaftReplica {
+    final CarrierRpc transport;
 
     private final long electionTimeoutMs;
     private final Path groupDirectory;
@@ -50,7 +51,6 @@ final class RaftReplica {
     private final RaftGroupId group;
     private final RaftServer server;
     private final RaftServer.Division division;
-    private final CarrierRpc transport;
     private final MapStateMachine machine;
     private final AcknowledgedIndex acknowledged;
     private final ClientId clientId = ClientId.randomId();
@@ -58,7 +58,7 @@ final class RaftReplica {
     private final Object logUpdates = new Object();
 
     /**
-     * Starts Ratis. It sends nothing until {@link #connect}.
+     * Starts Ratis. It sends nothing until {@link CarrierRpc#open}.
      *
      * @param fresh true to create the group's directory, false to verify and reopen it
      * @param changed called on any thread when the map or the status may have changed
@@ -81,7 +81,7 @@ final class RaftReplica {
             RaftFiles.verify(groupDirectory);
         }
         this.electionTimeoutMs = electionTimeoutMs;
-        acknowledged = AcknowledgedIndex.open(RaftFiles.acknowledgedIndex(groupDirectory));
+        acknowledged = new AcknowledgedIndex(RaftFiles.acknowledgedIndex(groupDirectory));
         transport = new CarrierRpc(sender, electionTimeoutMs);
         machine = new MapStateMachine(founding.map(), groupDirectory, this::committed, changed);
         // A voter that is added later starts without a membership, so it cannot campaign before the leader sends one.
@@ -113,14 +113,6 @@ final class RaftReplica {
 
     private void committed(long index) throws IOException {
         acknowledged.raise(index);
-        transport.announceCommit();
-    }
-
-    void connect() {
-        transport.open();
-    }
-
-    void heartbeat() {
         transport.announceCommit();
     }
 

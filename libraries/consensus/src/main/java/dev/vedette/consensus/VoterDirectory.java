@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
@@ -107,12 +106,8 @@ final class VoterDirectory {
     }
 
     private List<Path> groupDirectories() throws IOException {
-        if (!Files.isDirectory(path)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(path)) {
-            return entries.filter(entry -> String.valueOf(entry.getFileName()).matches("[0-9a-f-]{36}"))
-                    .toList();
-        }
+        return RaftFiles.list(path).stream()
+                .filter(entry -> String.valueOf(entry.getFileName()).matches("[0-9a-f-]{36}"))
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import dev.vedette.file.Disk;
 import dev.vedette.file.FileErrors;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -19,11 +20,6 @@ import java.util.function.Function;
  */
 final class Workers {
 
-    /** A blocking call without a result. */
-    interface Task {
-        void run() throws IOException;
-    }
-
     private static final int THREADS = 4;
     private static final int QUEUED_CALLS = 1024;
 
@@ -41,7 +37,7 @@ final class Workers {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    Future<Void> run(Task task) {
+    Future<Void> run(Disk.Task task) {
         return call(() -> {
                     task.run();
                     return true;

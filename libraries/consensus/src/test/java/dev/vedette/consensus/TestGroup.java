@@ -53,7 +53,12 @@ final class TestGroup implements AutoCloseable {
 
     static ClusterMap firstMap(String clusterId) {
         return ClusterMap.ofLoneNode(
-                clusterId, SHARD, WriteQuorum.OFF, new Leader("node", "start", "copy"), Endpoint.of("host", 1));
+                clusterId,
+                SHARD,
+                WriteQuorum.OFF,
+                new Leader("node", "start", "copy"),
+                new Endpoint("host", 1, 0, 0, ""),
+                1);
     }
 
     static MapChange addSlot(int slot) {

@@ -27,7 +27,12 @@ import org.junit.jupiter.api.Test;
 /** The behaviour that the controller relies on. It runs against Ratis and against the simulation's log. */
 public abstract class LogContract {
     private static final ClusterMap FIRST = ClusterMap.ofLoneNode(
-            "cluster", "shard", WriteQuorum.OFF, new Leader("node", "start", "copy"), Endpoint.of("host", 1));
+            "cluster",
+            "shard",
+            WriteQuorum.OFF,
+            new Leader("node", "start", "copy"),
+            new Endpoint("host", 1, 0, 0, ""),
+            1);
 
     /** Starts a member, with the files of its last run. */
     protected abstract void start(int member);

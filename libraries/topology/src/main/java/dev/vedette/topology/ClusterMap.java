@@ -82,12 +82,6 @@ public record ClusterMap(
 
     /** Returns the map of a cluster-mode node that has met no other node. */
     public static ClusterMap ofLoneNode(
-            String clusterId, String shardId, WriteQuorum quorum, Leader self, Endpoint endpoint) {
-        return ofLoneNode(clusterId, shardId, quorum, self, endpoint, 1);
-    }
-
-    /** Like the overload above, with a given first epoch. */
-    public static ClusterMap ofLoneNode(
             String clusterId, String shardId, WriteQuorum quorum, Leader self, Endpoint endpoint, long epoch) {
         Shard.Phase phase = quorum.enabled() ? Shard.Phase.FOUNDING : Shard.Phase.OFF;
         return first(clusterId, true, quorum, Shard.of(shardId, 1, epoch, self, phase, quorum.minInSync(1)), endpoint);

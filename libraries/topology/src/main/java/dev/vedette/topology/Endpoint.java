@@ -17,10 +17,6 @@ public record Endpoint(
         this(host, port, tlsPort, clusterPort, hostname, false, false);
     }
 
-    public static Endpoint of(String host, int port) {
-        return new Endpoint(host, port, 0, 0, "");
-    }
-
     /** Returns the port for this kind of connection, or the other port if the node has only that one. */
     public int portFor(boolean tls) {
         return (tls && tlsPort != 0) || port == 0 ? tlsPort : port;

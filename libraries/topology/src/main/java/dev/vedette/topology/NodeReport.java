@@ -59,6 +59,11 @@ public record NodeReport(
         return new Copy(nodeId, copyId);
     }
 
+    /** Returns true if the node's newest map is of this map's cluster. */
+    public boolean belongsTo(ClusterMap map) {
+        return clusterId.equals(map.clusterId());
+    }
+
     /** Returns how a shard would name this node as its master. */
     public Leader asLeader() {
         return new Leader(nodeId, startId, copyId);

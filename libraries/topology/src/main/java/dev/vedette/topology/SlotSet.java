@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,11 +126,7 @@ public final class SlotSet {
     public String toString() {
         String known = text;
         if (known == null) {
-            StringBuilder joined = new StringBuilder();
-            for (SlotRange range : ranges()) {
-                joined.append(joined.isEmpty() ? "" : " ").append(range);
-            }
-            known = joined.toString();
+            known = ranges().stream().map(SlotRange::toString).collect(Collectors.joining(" "));
             text = known;
         }
         return known;

@@ -10,8 +10,10 @@ import org.junit.jupiter.api.Test;
 class FeatureLevelTest {
     private static final Leader MASTER = new Leader("m", "start", "copy");
 
-    private final ClusterMap old = ClusterMap.ofLoneNode("cluster", "a", WriteQuorum.OFF, MASTER, Endpoint.of("m", 1))
-            .after(new MapChange.Join(new Leader("n", "start", "copy"), Endpoint.of("n", 1), "b", SlotSet.of(0, 9)));
+    private final ClusterMap old = ClusterMap.ofLoneNode(
+                    "cluster", "a", WriteQuorum.OFF, MASTER, new Endpoint("m", 1, 0, 0, ""), 1)
+            .after(new MapChange.Join(
+                    new Leader("n", "start", "copy"), new Endpoint("n", 1, 0, 0, ""), "b", SlotSet.of(0, 9)));
     private final ClusterMap raised = old.after(new MapChange.RaiseFeatureLevel(1));
 
     @Test

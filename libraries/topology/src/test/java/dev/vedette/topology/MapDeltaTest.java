@@ -15,7 +15,8 @@ class MapDeltaTest {
         String other = "n" + random.nextInt(8);
         int slot = random.nextInt(20);
         return switch (random.nextInt(8)) {
-            case 0, 1 -> new MapChange.Join(new Leader(id, "s", "c"), Endpoint.of(id, 1), id, SlotSet.of(slot, slot));
+            case 0, 1 ->
+                new MapChange.Join(new Leader(id, "s", "c"), new Endpoint(id, 1, 0, 0, ""), id, SlotSet.of(slot, slot));
             case 2 -> new MapChange.Forget(id);
             case 3 -> new MapChange.Replicate(id, other);
             case 4 -> new MapChange.SetFailed(id, random.nextBoolean());
@@ -31,7 +32,7 @@ class MapDeltaTest {
             Random random = new Random(seed);
             List<ClusterMap> maps = new ArrayList<>();
             maps.add(ClusterMap.ofLoneNode(
-                    "c", "n0", WriteQuorum.OFF, new Leader("n0", "s", "c"), Endpoint.of("n0", 1)));
+                    "c", "n0", WriteQuorum.OFF, new Leader("n0", "s", "c"), new Endpoint("n0", 1, 0, 0, ""), 1));
             for (int step = 0; step < 100; step++) {
                 ClusterMap base = maps.get(random.nextInt(maps.size()));
                 ClusterMap next =

@@ -20,7 +20,7 @@ class MapRulesTest {
     }
 
     private static Endpoint endpoint(String id) {
-        return Endpoint.of(id, 6379);
+        return new Endpoint(id, 6379, 0, 0, "");
     }
 
     private static List<Copy> copies(String... ids) {
@@ -60,7 +60,7 @@ class MapRulesTest {
 
     /** Two shards: "a" with slots 0 to 99, and "b" with none and the replica "r". */
     private void cluster() {
-        map = ClusterMap.ofLoneNode("c", "a", WriteQuorum.OFF, leader("a"), endpoint("a"));
+        map = ClusterMap.ofLoneNode("c", "a", WriteQuorum.OFF, leader("a"), endpoint("a"), 1);
         accept(new MapChange.AddSlots("a", SlotSet.of(0, 99)));
         accept(new MapChange.Join(leader("b"), endpoint("b"), "b", SlotSet.of(50, 60)));
         accept(new MapChange.Join(leader("r"), endpoint("r"), "r", SlotSet.EMPTY));

@@ -7,7 +7,6 @@ import dev.vedette.consensus.ConsensusMember;
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.sharding.ShardedMode;
 import dev.vedette.sentinel.control.BusCarrier;
-import dev.vedette.sentinel.control.Dialer;
 import dev.vedette.sentinel.control.EventLoop;
 import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.sentinel.control.RespTransport;
@@ -25,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a cluster-mode server's controller to its cluster port, Ratis and the event buses. Its public methods are thread-safe. */
-public final class ClusterVoter {
+public final class ClusterVoter implements RespTransport.Routes {
     private static final String RAFT = "raft";
 
     private final ClusterNode node;
@@ -42,21 +41,26 @@ public final class ClusterVoter {
     private @Nullable Hazelcast hazelcast;
     private String busName = "";
 
-    private record Hazelcast(ClusterBus bus, Context context, Supplier<List<String>> servers) {}
+    private record Hazelcast(ClusterBus bus, Context context) {}
 
     private ClusterVoter(ClusterNode node, NodeAddresses addresses, Logger log) {
         this.node = node;
         Context context = node.context();
-        Configured configured = new Configured();
+
         loop = new EventLoop(context);
         Optional<String> source = Optional.of(node.settings().bindSource()).filter(address -> !address.isEmpty());
-        channel = new PeerChannel(new Dialer(context.owner(), source, node::encryption), this::login);
-        transport = new RespTransport(channel, configured);
+        channel = new PeerChannel(context.owner(), source, node::encryption, this::login);
+        transport = new RespTransport(channel, this);
         // A voter's name on the clustered event bus is its address.
         Carrier carrier = (to, request) -> channel.request(HostPort.parse(to.address()), to.address(), RAFT, request);
         member = new ConsensusMember(
                 context, node.raftDirectory(), node.settings().electionTimeoutMs(), carrier);
-        mode = new ShardedMode(loop.platform(log::log), member, transport, node.agent(), configured);
+        mode = new ShardedMode(
+                loop.platform(log::log),
+                member,
+                transport,
+                node.agent(),
+                () -> node.settings().mode());
         relay = new ControlRelay(node.agent(), () -> {
             mode.votersReached();
             node.votersReached();
@@ -90,36 +94,19 @@ public final class ClusterVoter {
         return login.isEmpty() ? List.of() : List.of(login);
     }
 
-    private final class Configured implements ShardedMode.Settings, RespTransport.Routes {
-        @Override
-        public long nodeTimeoutMs() {
-            return node.settings().nodeTimeoutMs();
-        }
+    @Override
+    public List<List<String>> login(HostPort other) {
+        return login();
+    }
 
-        @Override
-        public String announcedHost() {
-            return node.settings().announcedHost();
-        }
+    @Override
+    public String controlCommand(HostPort other, boolean hasLeader) {
+        return hasLeader ? ControlRelay.CONTROL : ControlRelay.OBSERVE;
+    }
 
-        @Override
-        public List<String> discovered() {
-            return hazelcast == null ? List.of() : hazelcast.servers().get();
-        }
-
-        @Override
-        public List<List<String>> login(HostPort other) {
-            return ClusterVoter.this.login();
-        }
-
-        @Override
-        public String controlCommand(HostPort other, boolean hasLeader) {
-            return hasLeader ? ControlRelay.CONTROL : ControlRelay.OBSERVE;
-        }
-
-        @Override
-        public @Nullable String busName(String address) {
-            return null;
-        }
+    @Override
+    public @Nullable String busName(String address) {
+        return null;
     }
 
     private Future<Buffer> execute(List<String> words, String peerHost) {
@@ -158,7 +145,8 @@ public final class ClusterVoter {
      */
     public void join(ClusterBus bus, Context busContext, Supplier<List<String>> servers) {
         node.context().runOnContext(_ -> {
-            hazelcast = new Hazelcast(bus, busContext, servers);
+            hazelcast = new Hazelcast(bus, busContext);
+            mode.discovered = servers;
             followAddress();
         });
     }

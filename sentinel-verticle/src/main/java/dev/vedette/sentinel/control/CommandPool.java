@@ -1,10 +1,10 @@
 package dev.vedette.sentinel.control;
 
-import dev.vedette.controller.HostPort;
 import dev.vedette.sentinel.observe.Connection;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,8 +32,8 @@ final class CommandPool {
         Promise<Reply> reply;
     }
 
-    private final Dialer dialer;
-    private final HostPort server;
+    private final Vertx vertx;
+    private final Supplier<Future<NetSocket>> connect;
     private final Supplier<List<List<String>>> handshake;
     private final Deque<Slot> idle = new ArrayDeque<>();
     private final Set<Slot> busy = new HashSet<>();
@@ -44,9 +44,9 @@ final class CommandPool {
      *
      * @param handshake returns the commands that start a new connection, such as AUTH; their replies are ignored
      */
-    CommandPool(Dialer dialer, HostPort server, Supplier<List<List<String>>> handshake) {
-        this.dialer = dialer;
-        this.server = server;
+    CommandPool(Vertx vertx, Supplier<Future<NetSocket>> connect, Supplier<List<List<String>>> handshake) {
+        this.vertx = vertx;
+        this.connect = connect;
         this.handshake = handshake;
     }
 
@@ -62,16 +62,16 @@ final class CommandPool {
         Slot slot = idle.isEmpty() ? new Slot() : idle.pop();
         slot.reply = reply;
         busy.add(slot);
-        long timer = dialer.vertx().setTimer(timeoutMs, late -> discard(slot, "no reply within " + timeoutMs + " ms"));
+        long timer = vertx.setTimer(timeoutMs, late -> discard(slot, "no reply within " + timeoutMs + " ms"));
         Connection open = slot.connection;
         if (open != null) {
             open.send(command, answer -> replied(slot, answer));
         } else {
-            dialer.connect(server)
+            connect.get()
                     .onSuccess(socket -> connected(slot, socket, command))
                     .onFailure(failure -> discard(slot, String.valueOf(failure.getMessage())));
         }
-        return reply.future().andThen(done -> dialer.vertx().cancelTimer(timer));
+        return reply.future().andThen(done -> vertx.cancelTimer(timer));
     }
 
     private void connected(Slot slot, NetSocket socket, List<String> command) {

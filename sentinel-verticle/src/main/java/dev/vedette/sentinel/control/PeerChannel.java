@@ -2,15 +2,22 @@ package dev.vedette.sentinel.control;
 
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Transport;
+import dev.vedette.net.HostNames;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +42,8 @@ public final class PeerChannel {
     private static final long BUS_SILENCE_MS = 1500;
 
     private static final long UNUSED_MS = 60_000;
+    /** Short, so that a link recovers soon after a network partition and does not wait for TCP's back-off. */
+    private static final int CONNECT_TIMEOUT_MS = 1000;
 
     /** Handles the requests of other voters. */
     @FunctionalInterface
@@ -56,7 +65,9 @@ public final class PeerChannel {
         }
     }
 
-    final Dialer dialer;
+    private final Vertx vertx;
+    private final NetClient client;
+    private final Supplier<@Nullable Encryption> encryption;
 
     private final Supplier<List<List<String>>> handshake;
 
@@ -67,11 +78,27 @@ public final class PeerChannel {
     /**
      * Creates a channel that uses only direct links until {@link #use} is called.
      *
+     * @param encryption returns the TLS setup for a new connection, or null for plain TCP
      * @param handshake returns the commands that log in on a direct connection
      */
-    public PeerChannel(Dialer dialer, Supplier<List<List<String>>> handshake) {
-        this.dialer = dialer;
+    public PeerChannel(
+            Vertx vertx,
+            Optional<String> bindSourceAddress,
+            Supplier<@Nullable Encryption> encryption,
+            Supplier<List<List<String>>> handshake) {
+        NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
+        bindSourceAddress.ifPresent(options::setLocalAddress);
+        this.vertx = vertx;
+        this.client = vertx.createNetClient(options);
+        this.encryption = encryption;
         this.handshake = handshake;
+    }
+
+    /** Returns a new pool of connections to a voter or a data node. */
+    CommandPool poolTo(HostPort to, Supplier<List<List<String>>> login) {
+        Supplier<Future<NetSocket>> connect = () -> HostNames.connect(client, to.host(), to.port())
+                .compose(opened -> Encryption.secure(encryption.get(), opened, to.host()));
+        return new CommandPool(vertx, connect, login);
     }
 
     /** Adds the event bus as a carrier, and closes the one used so far. */
@@ -118,11 +145,11 @@ public final class PeerChannel {
             }
         });
         if (busWorks && route.busIsPrompt) {
-            long timer = dialer.vertx().setTimer(HEDGE_MS, late -> {
+            long timer = vertx.setTimer(HEDGE_MS, late -> {
                 route.busIsPrompt = false;
                 hedge.run();
             });
-            first.future().onComplete(done -> dialer.vertx().cancelTimer(timer));
+            first.future().onComplete(done -> vertx.cancelTimer(timer));
         } else {
             hedge.run();
         }
@@ -170,18 +197,18 @@ public final class PeerChannel {
                     .filter(old -> nowMs - old.usedMs > UNUSED_MS)
                     .forEach(old -> old.direct.close());
             routes.values().removeIf(old -> nowMs - old.usedMs > UNUSED_MS);
-            route = new Route(new CommandPool(dialer, peer, handshake));
+            route = new Route(poolTo(peer, handshake));
             routes.put(peer, route);
         }
         route.usedMs = nowMs;
         return route;
     }
 
-    /** Closes both carriers and the dialer. */
+    /** Closes both carriers and all connections. */
     public void close() {
         closed = true;
         List.copyOf(routes.values()).forEach(route -> route.direct.close());
-        dialer.close();
+        client.close();
         if (bus != null) {
             bus.close();
         }

@@ -94,7 +94,7 @@ public final class RespTransport implements Transport {
 
         ControlChannel(HostPort node) {
             this.node = node;
-            pool = new CommandPool(channel.dialer, node, () -> routes.login(node));
+            pool = channel.poolTo(node, () -> routes.login(node));
         }
 
         @Override

@@ -173,13 +173,12 @@ final class GroupViews {
         Address leader = masterAddress(map);
         NodeReport report = report(leader);
         // A node with a newer map than this sentinel's may be right not to match it.
-        String fault =
-                report == null || (report.clusterId().equals(map.clusterId()) && report.mapVersion() > map.version())
-                        ? null
-                        : rules.fault(
-                                report,
-                                controller.ageMs(rules.shard()),
-                                master().settings().downAfterMs());
+        String fault = report == null || (report.belongsTo(map) && report.mapVersion() > map.version())
+                ? null
+                : rules.fault(
+                        report,
+                        controller.ageMs(rules.shard()),
+                        master().settings().downAfterMs());
         PeerStatus peer = map.released() ? null : mode.leadingPeer(map);
         boolean leading = controller.isLeading();
         String leaderId = leading ? environment.state().get().myId() : peer == null ? null : peer.runId();

@@ -3,8 +3,8 @@ package dev.vedette.sentinel.quorum;
 import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.controller.group.GroupCommands;
 import dev.vedette.controller.group.QuorumStatus;
+import dev.vedette.info.InfoFields;
 import dev.vedette.sentinel.control.BusCarrier;
-import dev.vedette.sentinel.control.Dialer;
 import dev.vedette.sentinel.control.PeerChannel;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Effect;
@@ -91,9 +91,10 @@ public final class QuorumGroups {
 
     /** Looks for quorum mode in a node's INFO. Call before the state machine sees that reply. */
     public void infoReceived(LinkId.ToNode node, String info) {
-        String clusterId = field(info, "quorum_cluster_id");
-        boolean wanted = !clusterId.isEmpty() || !field(info, "write_quorum").isEmpty();
-        if (!wanted || field(info, "cluster_enabled").equals("1")) {
+        InfoFields fields = InfoFields.parse(info);
+        String clusterId = fields.text("quorum_cluster_id");
+        boolean wanted = !clusterId.isEmpty() || !fields.text("write_quorum").isEmpty();
+        if (!wanted || fields.text("cluster_enabled").equals("1")) {
             return;
         }
         (groups.containsKey(node.master()) ? Future.succeededFuture() : removals).onComplete(_ -> {
@@ -102,12 +103,6 @@ public final class QuorumGroups {
                 groupOf(master).views.hint(clusterId);
             }
         });
-    }
-
-    private static String field(String info, String name) {
-        int start = info.indexOf("\n" + name + ":");
-        int end = start < 0 ? -1 : info.indexOf('\r', start);
-        return end < 0 ? "" : info.substring(start + name.length() + 2, end);
     }
 
     /** Reacts to a step of the state machine. */
@@ -197,9 +192,11 @@ public final class QuorumGroups {
 
     private QuorumGroup groupOf(Master master) {
         if (channel == null) {
-            Dialer dialer =
-                    new Dialer(environment.context().owner(), environment.bindSourceAddress(), environment::encryption);
-            channel = new PeerChannel(dialer, () -> environment.credentials().handshake(ANY_PEER, "voter"));
+            channel = new PeerChannel(
+                    environment.context().owner(),
+                    environment.bindSourceAddress(),
+                    environment::encryption,
+                    () -> environment.credentials().handshake(ANY_PEER, "voter"));
             connectBus();
         }
         PeerChannel shared = Objects.requireNonNull(channel);

@@ -6,6 +6,7 @@ import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.controller.Platform;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.Store;
+import dev.vedette.controller.sharding.ShardedMode;
 import dev.vedette.file.Disk;
 import dev.vedette.sentinel.control.EventLoop;
 import dev.vedette.topology.ClusterMap;
@@ -94,7 +95,12 @@ final class SimulatedNode implements ClusterNode {
     @Override
     public ClusterNode.Settings settings() {
         return new ClusterNode.Settings(
-                List.of(endpoint.host()), endpoint.clusterPort(), "", "", timeoutMs, 500, List.of());
+                List.of(endpoint.host()),
+                endpoint.clusterPort(),
+                "",
+                new ShardedMode.Settings(timeoutMs, ""),
+                500,
+                List.of());
     }
 
     @Override

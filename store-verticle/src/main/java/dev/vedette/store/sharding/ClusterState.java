@@ -9,26 +9,20 @@ import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Node;
+import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.topology.WriteQuorum;
+import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;
 import java.lang.System.Logger.Level;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The node's current {@link SlotLayout}, whether the cluster is up, and how nodes are presented to clients. */
 public final class ClusterState {
-
-    /** The values of {@code cluster-preferred-endpoint-type}. */
-    public enum EndpointType {
-        IP,
-        HOSTNAME,
-        UNKNOWN
-    }
 
     /** Voters and replicas report about once a second, so a shorter silence proves nothing. */
     private static final long SILENCE_MILLIS_MIN = 2000;
@@ -53,16 +47,11 @@ public final class ClusterState {
         this.agent = agent;
         ClusterMap stored = agent.map();
         // A new node has no map until it has loaded its data.
-        layout = new SlotLayout(
-                stored != null
-                        ? stored
-                        : ClusterMap.ofLoneNode(
-                                "",
-                                "",
-                                WriteQuorum.OFF,
-                                agent.state().self(),
-                                agent.state().endpoint()),
-                agent.nodeId());
+        QuorumState node = agent.state();
+        ClusterMap first = stored != null
+                ? stored
+                : ClusterMap.ofLoneNode("", "", WriteQuorum.OFF, node.self(), node.endpoint(), 1);
+        layout = new SlotLayout(first, agent.nodeId());
         exemptMillis = instance.clock.nowMillis();
         downReason = "the node is starting";
     }
@@ -95,11 +84,6 @@ public final class ClusterState {
         return downReason == null;
     }
 
-    /** Returns whether this node applies its own changes, because it has met no other. */
-    public boolean isAlone() {
-        return agent.isLone();
-    }
-
     /** Returns whether the node is a confirmed member of a cluster that has slots. Failures of other shards do not matter. */
     boolean hasJoined() {
         return layout.shard() != null
@@ -120,7 +104,7 @@ public final class ClusterState {
 
     private @Nullable String findDownReason() {
         long now = instance.clock.nowMillis();
-        if (isAlone() || !(agent.state().role() instanceof Role.Leading)) {
+        if (agent.isLone() || !(agent.state().role() instanceof Role.Leading)) {
             exemptMillis = now;
         }
         if (layout.shard() == null) {
@@ -165,11 +149,8 @@ public final class ClusterState {
                         .filter(shard -> !layout.slotsOf(shard).isEmpty())
                         .count());
         fields.put("cluster_current_epoch", map.currentEpoch());
-        fields.put(
-                "cluster_my_epoch",
-                layout.shard() == null
-                        ? 0
-                        : Objects.requireNonNull(layout.shard()).epoch());
+        Shard own = layout.shard();
+        fields.put("cluster_my_epoch", own == null ? 0 : own.epoch());
         return fields;
     }
 
@@ -180,11 +161,10 @@ public final class ClusterState {
         fields.put("cluster_id", map.clusterId());
         fields.put("cluster_map_version", map.version());
         fields.put("cluster_voters", map.voters().size());
+        Shard own = layout.shard();
         fields.put(
                 "cluster_my_slots",
-                layout.isMaster()
-                        ? layout.slotsOf(Objects.requireNonNull(layout.shard())).size()
-                        : 0);
+                own != null && layout.isMaster() ? layout.slotsOf(own).size() : 0);
         fields.put("cluster_migrations", map.migrations().size());
 
         fields.put("cluster_joined", hasJoined() ? 1 : 0);
@@ -229,20 +209,17 @@ public final class ClusterState {
         return node.id().equals(layout.nodeId()) ? agent.state().endpoint() : node.endpoint();
     }
 
-    public EndpointType endpointType() {
-        return switch (config.getString("cluster-preferred-endpoint-type")) {
-            case "hostname" -> EndpointType.HOSTNAME;
-            case "unknown-endpoint" -> EndpointType.UNKNOWN;
-            default -> EndpointType.IP;
-        };
+    /** Returns {@code ip}, {@code hostname} or {@code unknown-endpoint}. */
+    public String endpointType() {
+        return config.getString("cluster-preferred-endpoint-type");
     }
 
     /** Returns the host that clients should connect to, or null if they should keep using the one they know. */
     public @Nullable String preferredHost(Endpoint endpoint) {
         return switch (endpointType()) {
-            case IP -> endpoint.host();
-            case HOSTNAME -> endpoint.hostname().isEmpty() ? "?" : endpoint.hostname();
-            case UNKNOWN -> null;
+            case "hostname" -> endpoint.hostname().isEmpty() ? "?" : endpoint.hostname();
+            case "unknown-endpoint" -> null;
+            default -> endpoint.host();
         };
     }
 

@@ -6,6 +6,7 @@ import dev.vedette.commands.KeySpec;
 import dev.vedette.store.command.Command;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,12 +14,6 @@ import org.jspecify.annotations.Nullable;
  * which is found without allocating.
  */
 final class CommandKeys {
-
-    /** Receives one routed argument. */
-    @FunctionalInterface
-    interface Visitor {
-        void visit(Args args, int arg);
-    }
 
     /**
      * How one command's keys are found.
@@ -65,18 +60,20 @@ final class CommandKeys {
         return new Shape(KeyPositions.has(command) ? MOVABLE : NONE, 0, 1, false);
     }
 
-    /** Visits nothing if the arguments are invalid; the command's handler then replies with the error. */
-    void forEach(Command command, Args args, Visitor visitor) {
+    /**
+     * Visits the index of each routed argument. Visits nothing if the arguments are invalid; the command's handler then replies with the error.
+     */
+    void forEach(Command command, Args args, ObjIntConsumer<Args> visitor) {
         Shape shape = shape(command);
         if (shape.first == MOVABLE) {
             List<KeyPositions.Key> keys = KeyPositions.of(command, args);
             if (keys != null) {
-                keys.forEach(key -> visitor.visit(args, key.arg()));
+                keys.forEach(key -> visitor.accept(args, key.arg()));
             }
         } else if (shape.first != NONE) {
             int last = shape.last < 0 ? args.count() + shape.last : Math.min(shape.last, args.count() - 1);
             for (int arg = shape.first; arg <= last; arg += shape.step) {
-                visitor.visit(args, arg);
+                visitor.accept(args, arg);
             }
         }
     }

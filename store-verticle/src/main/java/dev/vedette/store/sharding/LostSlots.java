@@ -15,20 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Releases the clients that wait for slots which this node no longer serves. */
-final class LostSlots {
-
-    private final ClientState clients;
-    private final CommandTable<Command> commands;
-    private final BlockedClients blocked;
-    private final Router router;
-
-    LostSlots(ClientState clients, CommandTable<Command> commands, BlockedClients blocked, Router router) {
-        this.clients = clients;
-        this.commands = commands;
-        this.blocked = blocked;
-        this.router = router;
-    }
-
+record LostSlots(ClientState clients, CommandTable<Command> commands, BlockedClients blocked, Router router) {
     /** Replies MOVED or CLUSTERDOWN to the clients that are blocked on keys of such slots. */
     void redirectBlockedClients() {
         if (clients.keyWaits.isEmpty()) {

@@ -25,24 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Inside MULTI, each change is first checked against the local map. They are all submitted after EXEC has run, and
  * its reply waits for them.
  */
-public final class MapChanges {
-
+public record MapChanges(
+        ClusterState state, SlotMoves moves, ControlAgent agent, Dispatcher dispatcher, Executor betweenCommands) {
     private static final long TIMEOUT_MILLIS_MIN = 10_000;
-
-    private final ClusterState state;
-    private final SlotMoves moves;
-    private final ControlAgent agent;
-    private final Dispatcher dispatcher;
-    private final Executor betweenCommands;
-
-    MapChanges(
-            ClusterState state, SlotMoves moves, ControlAgent agent, Dispatcher dispatcher, Executor betweenCommands) {
-        this.state = state;
-        this.moves = moves;
-        this.agent = agent;
-        this.dispatcher = dispatcher;
-        this.betweenCommands = betweenCommands;
-    }
 
     /** Commits the changes in order, stopping at the first refusal, and replies with OK or that refusal. */
     public void commit(Call call, MapChange... changes) {
@@ -63,7 +48,7 @@ public final class MapChanges {
             }
         }
         call.out().ok();
-        if (state.isAlone()) {
+        if (agent.isLone()) {
             // The change applies at once, so later commands of the transaction see it.
             request.submit(0);
         } else if (session.waiting != request) {

@@ -3,10 +3,11 @@ package dev.vedette.store.sharding;
 import dev.vedette.store.state.client.PubSub;
 import dev.vedette.store.state.gate.HeldReplies;
 import dev.vedette.store.state.gate.ReplyGate;
-import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.Shard;
+import dev.vedette.wire.resp.RespEncoder;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,7 +38,6 @@ public final class MessageRelay {
     private final ReplyGate gate;
     private final MessageLinks links;
     private final Executor betweenCommands;
-    private final Replies encoder = new Replies();
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
     private long sent;
     private long received;
@@ -118,17 +118,14 @@ public final class MessageRelay {
     }
 
     private byte[] encode(Kind kind, byte[] channel, byte[] message) {
-        encoder.array(6);
-        encoder.bulk("CLUSTER");
-        encoder.bulk("RELAY");
-        encoder.bulk(state.layout().map().clusterId());
-        encoder.bulk(kind.name());
-        encoder.bulk(channel);
-        encoder.bulk(message);
-        byte[] command = encoder.toBytes();
-        encoder.clear();
-        encoder.release();
-        return command;
+        byte[] clusterId = ByteText.bytes(state.layout().map().clusterId());
+        return RespEncoder.commandBytes(
+                ByteText.bytes("CLUSTER"),
+                ByteText.bytes("RELAY"),
+                clusterId,
+                ByteText.bytes(kind.name()),
+                channel,
+                message);
     }
 
     public MessageLinks links() {

@@ -15,6 +15,7 @@ import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotMark;
 import dev.vedette.wire.resp.HashSlot;
 import java.util.Arrays;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Routes commands as Redis Cluster does. The checks run in Redis's order, because a client sees only the first error. */
@@ -31,7 +32,7 @@ final class Router implements Routing {
     private final Database database;
     private final HeldSlots heldSlots;
     private final CommandKeys keys = new CommandKeys();
-    private final CommandKeys.Visitor addSlot = this::addSlot;
+    private final ObjIntConsumer<Args> addSlot = this::addSlot;
 
     // The result of the latest call to route.
     private int slot;
@@ -169,7 +170,7 @@ final class Router implements Routing {
     }
 
     /** Visits the command's keys or, for EXEC, those of all queued commands. */
-    private void forEachKey(Session session, Command command, Args args, CommandKeys.Visitor visitor) {
+    private void forEachKey(Session session, Command command, Args args, ObjIntConsumer<Args> visitor) {
         Transaction transaction = session.transaction;
         if (transaction == null || !command.name().equals("exec")) {
             forEachKey(command, args, visitor);
@@ -183,7 +184,7 @@ final class Router implements Routing {
         }
     }
 
-    private void forEachKey(Command command, Args args, CommandKeys.Visitor visitor) {
+    private void forEachKey(Command command, Args args, ObjIntConsumer<Args> visitor) {
         CommandKeys.Shape shape = keys.shape(command);
         onlyChannels &= shape.channels() || shape.first() == CommandKeys.NONE;
         if (!(shape.channels() && visitor instanceof Presence)) {
@@ -204,7 +205,7 @@ final class Router implements Routing {
     }
 
     /** Records which of a command's keys are on this node. An expired key counts as missing, but is not removed. */
-    private final class Presence implements CommandKeys.Visitor {
+    private final class Presence implements ObjIntConsumer<Args> {
 
         private byte @Nullable [] first;
         private boolean several;
@@ -212,7 +213,7 @@ final class Router implements Routing {
         private boolean anyMissing;
 
         @Override
-        public void visit(Args args, int arg) {
+        public void accept(Args args, int arg) {
             byte[] key = args.bytes(arg);
             if (first == null) {
                 first = key;

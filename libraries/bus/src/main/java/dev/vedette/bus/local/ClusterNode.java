@@ -1,6 +1,7 @@
 package dev.vedette.bus.local;
 
 import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.sharding.ShardedMode;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Context;
 import java.nio.file.Path;
@@ -21,15 +22,13 @@ public interface ClusterNode {
      * @param bind the {@code bind} addresses, with Redis's {@code -} and {@code *} notation
      * @param port the cluster port to listen on
      * @param bindSource the source address of outgoing connections, or empty
-     * @param announcedHost {@code cluster-announce-ip}, or empty
      * @param login the AUTH command for other nodes, or empty
      */
     record Settings(
             List<String> bind,
             int port,
             String bindSource,
-            String announcedHost,
-            long nodeTimeoutMs,
+            ShardedMode.Settings mode,
             long electionTimeoutMs,
             List<String> login) {}
 

@@ -11,7 +11,6 @@ import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.topology.quorum.QuorumEvent;
-import dev.vedette.topology.quorum.QuorumRules;
 import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;
 import io.vertx.core.Future;
@@ -55,9 +54,7 @@ public final class ControlAgent {
         Node listed = stored.map() == null ? null : stored.map().nodes().get(stored.nodeId());
         host = listed == null ? "" : listed.endpoint().host();
         Leader self = new Leader(stored.nodeId(), platform.newId(), platform.newId());
-        QuorumState initial = QuorumState.start(self, store.endpoint(host), stored.map());
-        initial = QuorumRules.step(initial, new QuorumEvent.Fenced(stored.fence()), 0, 0)
-                .state();
+        QuorumState initial = QuorumState.start(self, store.endpoint(host), stored.map(), stored.fence());
         driver = new QuorumDriver(platform, store, initial, this::mapAccepted, this::reportChanged);
         promises = new Promises(platform, store, driver, stored.founding());
         proposer = new Proposer(store, driver, promises);

@@ -101,8 +101,7 @@ public final class GroupStatus {
                     : "The voters have no majority, so there can be no failover. Start the stopped sentinels."
                             + " If they are lost for good, use " + recoverVoters;
         }
-        if (controller.nodes.reports().stream()
-                .anyMatch(node -> node.clusterId().equals(map.clusterId()) && node.fence() > map.generation())) {
+        if (controller.nodes.anyFenced(map)) {
             return "A recovery of the voters has not finished. Repeat " + recoverVoters;
         }
         for (String address : view.nodes()) {

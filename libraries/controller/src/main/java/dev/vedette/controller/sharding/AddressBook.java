@@ -63,7 +63,7 @@ final class AddressBook {
         return new Greeting(
                 self.clusterId(),
                 self.nodeId(),
-                node.settings().announcedHost(),
+                node.settings().get().announcedHost(),
                 self.endpoint().clusterPort(),
                 new HashMap<>(hints),
                 map == null ? List.of() : map.voters());

@@ -183,7 +183,7 @@ final class Admission {
         if (report.featureLevel() < map.featureLevel()) {
             return Future.failedFuture(RecoveryRules.tooOld(report.endpoint(), map.featureLevel()));
         }
-        boolean wasMember = report.clusterId().equals(map.clusterId());
+        boolean wasMember = report.belongsTo(map);
         Node listed = map.nodes().get(report.nodeId());
         if (wasMember
                 ? listed != null

@@ -93,9 +93,9 @@ final class ClusterMembers implements OperatorCommands.Members {
                     .map(Voter::address)
                     .sorted()
                     .toList();
-            boolean fenced = links.reports().stream()
-                    .anyMatch(report -> report.clusterId().equals(clusterId) && report.fence() > map.generation());
-            String advice = fenced ? "A recovery of the voters has not finished. Repeat CLUSTER RECOVER-VOTERS" : null;
+            String advice = links.anyFenced(map)
+                    ? "A recovery of the voters has not finished. Repeat CLUSTER RECOVER-VOTERS"
+                    : null;
             return Future.succeededFuture(
                     new Group(node.address(), status.term(), status.addresses(), unresponsive, advice));
         });
@@ -180,7 +180,7 @@ final class ClusterMembers implements OperatorCommands.Members {
     private Future<Introduction> introduce(String address, Node other, ClusterMap map) {
         return Introduction.of(address, node)
                 .expecting(reply -> reply.report().nodeId().equals(other.id())
-                        && reply.report().clusterId().equals(map.clusterId()));
+                        && reply.report().belongsTo(map));
     }
 
     @Override

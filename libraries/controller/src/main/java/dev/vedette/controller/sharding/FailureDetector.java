@@ -57,9 +57,7 @@ final class FailureDetector {
 
     private boolean repliesAt(String address, Node node, ClusterMap map) {
         NodeReport report = links.report(address);
-        return report != null
-                && report.nodeId().equals(node.id())
-                && report.clusterId().equals(map.clusterId());
+        return report != null && report.nodeId().equals(node.id()) && report.belongsTo(map);
     }
 
     private void observe(String id, NodeLinks.@Nullable Link link, boolean replies, Timing timing, long nowMs) {

@@ -11,7 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of this server that cluster mode's classes share. */
-record LocalNode(Platform platform, ControlAgent agent, Log log, Transport transport, ShardedMode.Settings settings) {
+record LocalNode(
+        Platform platform, ControlAgent agent, Log log, Transport transport, Supplier<ShardedMode.Settings> settings) {
     @Nullable
     ClusterMap map() {
         return agent.map();

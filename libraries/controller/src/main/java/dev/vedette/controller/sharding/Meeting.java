@@ -66,10 +66,8 @@ final class Meeting {
             if (!reached && elapsedMs > REPLY_IF_UNREACHABLE_MS) {
                 reply.tryComplete("OK");
             }
-            if (elapsedMs
-                    > (reached
-                            ? TIMEOUT_MS
-                            : new Timing(node.settings().nodeTimeoutMs()).nodeTimeoutMs() + REPLY_IF_UNREACHABLE_MS)) {
+            long nodeTimeoutMs = new Timing(node.settings().get().nodeTimeoutMs()).nodeTimeoutMs();
+            if (elapsedMs > (reached ? TIMEOUT_MS : nodeTimeoutMs + REPLY_IF_UNREACHABLE_MS)) {
                 fail();
             } else {
                 long delayMs = reached ? node.platform().random().nextLong(10, 30) + elapsedMs / 50 : 200;
@@ -116,7 +114,7 @@ final class Meeting {
             return Future.succeededFuture(false);
         }
         Future<Admission.Progress> step;
-        if (peer.clusterId().equals(map.clusterId())) {
+        if (peer.belongsTo(map)) {
             boolean known = map.nodes().containsKey(peer.nodeId());
             if (known && other.knowsAsker()) {
                 return addresses.greet(address).map(true);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,18 +38,13 @@ public final class ShardedMode implements Mode {
     /** A follower delivers a map only to the nodes that still lack it after this time. */
     private static final long FOLLOWER_DELAY_MS = 300;
 
-    /** The server's current configuration. */
-    public interface Settings {
-        long nodeTimeoutMs();
-
-        /** Returns {@code cluster-announce-ip}, or an empty string. */
-        String announcedHost();
-
-        /** Returns the client addresses of the servers in the Hazelcast cluster. */
-        List<String> discovered();
-    }
+    /** @param announcedHost {@code cluster-announce-ip}, or empty */
+    public record Settings(long nodeTimeoutMs, String announcedHost) {}
 
     public final Controller controller;
+
+    /** Returns the client addresses of the servers in the Hazelcast cluster. */
+    public Supplier<List<String>> discovered = List::of;
 
     private final LocalNode node;
     private final Log log;
@@ -67,9 +63,10 @@ public final class ShardedMode implements Mode {
     private long memberSeenMs;
 
     /** Serves the other nodes' requests. Open the log before passing any in. */
-    public ShardedMode(Platform process, Log log, Transport transport, ControlAgent agent, Settings settings) {
+    public ShardedMode(
+            Platform process, Log log, Transport transport, ControlAgent agent, Supplier<Settings> settings) {
         this.log = log;
-        timing = new Timing(settings.nodeTimeoutMs());
+        timing = new Timing(settings.get().nodeTimeoutMs());
         controller = new Controller(process, log, transport, this);
         node = new LocalNode(controller.platform, agent, log, transport, settings);
         addresses = new AddressBook(node);
@@ -99,9 +96,8 @@ public final class ShardedMode implements Mode {
             case ToVoter.Failover request -> failover.start(request.mode());
             case ToVoter.Status _ -> members.status();
             case ToVoter.Discover _ ->
-                Future.succeededFuture(node.settings().discovered().stream()
-                        .map(server -> server + "\n")
-                        .collect(Collectors.joining()));
+                Future.succeededFuture(
+                        discovered.get().stream().map(server -> server + "\n").collect(Collectors.joining()));
             case ToVoter.RecoverVoters recover when map != null -> members.commands.recoverVoters(map, recover.force());
             case ToVoter.RaiseFeatureLevel _ when map != null -> members.commands.raiseFeatureLevel(map);
             case ToVoter.RecoverShard recover ->
@@ -132,7 +128,8 @@ public final class ShardedMode implements Mode {
             nextDeliveryMs = nowMs + FOLLOWER_DELAY_MS;
         }
         timing = new Timing(
-                node.settings().nodeTimeoutMs(), map == null ? 1 : map.nodes().size());
+                node.settings().get().nodeTimeoutMs(),
+                map == null ? 1 : map.nodes().size());
         return detector.update(map, timing, nowMs);
     }
 
@@ -151,7 +148,7 @@ public final class ShardedMode implements Mode {
         if (unpolledMs < UNPOLLED_MS) {
             return;
         }
-        addresses.search(own, node.settings().discovered());
+        addresses.search(own, discovered.get());
         // The last node of a cluster has the only map, so it needs no operator to replace its voters.
         boolean last = own.nodes().keySet().equals(Set.of(node.agent().nodeId()));
         // A group of one needs no majority. It is only starting, as after the first MEET.
@@ -192,18 +189,15 @@ public final class ShardedMode implements Mode {
     @Override
     public @Nullable VoterChange nextVoters(ClusterMap map, Set<String> skipped) {
         for (NodeReport report : controller.nodes.reports()) {
-            Node listed =
-                    report.clusterId().equals(map.clusterId()) ? map.nodes().get(report.nodeId()) : null;
-            if (listed != null
-                    && !listed.endpoint()
-                            .clusterAddress()
-                            .equals(report.endpoint().clusterAddress())) {
+            Node listed = report.belongsTo(map) ? map.nodes().get(report.nodeId()) : null;
+            String announced = report.endpoint().clusterAddress();
+            if (listed != null && !listed.endpoint().clusterAddress().equals(announced)) {
                 return null; // a voter that has moved would count as lost until the map shows its address
             }
         }
         Set<String> eligible = new HashSet<>();
         controller.nodes.forEachResponsive((link, report) -> {
-            if (report.clusterId().equals(map.clusterId()) && !skipped.contains(link.address)) {
+            if (report.belongsTo(map) && !skipped.contains(link.address)) {
                 eligible.add(report.nodeId());
             }
         });

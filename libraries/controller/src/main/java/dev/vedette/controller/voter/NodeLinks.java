@@ -84,6 +84,11 @@ public final class NodeLinks {
         return List.copyOf(byStart.values());
     }
 
+    /** Returns true if a node has been fenced against this map's generation, by a recovery that has not finished. */
+    public boolean anyFenced(ClusterMap map) {
+        return reports().stream().anyMatch(report -> report.belongsTo(map) && report.fence() > map.generation());
+    }
+
     public void forEachResponsive(BiConsumer<Link, NodeReport> action) {
         for (Link link : links.values()) {
             NodeReport report = link.report();
@@ -204,8 +209,7 @@ public final class NodeLinks {
         }
 
         private static boolean has(NodeReport report, ClusterMap map) {
-            return report.clusterId().equals(map.clusterId())
-                    && (report.mapVersion() >= map.version() || report.fence() > map.generation());
+            return report.belongsTo(map) && (report.mapVersion() >= map.version() || report.fence() > map.generation());
         }
     }
 }

@@ -103,8 +103,7 @@ public final class OperatorCommands {
         recovery = members.survey(map)
                 .compose(survey -> members.haveLeader(map).compose(haveLeader -> {
                     List<NodeReport> reached = survey.keySet().stream()
-                            .filter(node -> node.clusterId().equals(map.clusterId())
-                                    || map.nodes().containsKey(node.nodeId()))
+                            .filter(node -> node.belongsTo(map) || map.nodes().containsKey(node.nodeId()))
                             .toList();
                     // A leader is of no use if an interrupted recovery has fenced a node against it.
                     if (haveLeader && reached.stream().noneMatch(node -> node.fence() > map.generation())) {

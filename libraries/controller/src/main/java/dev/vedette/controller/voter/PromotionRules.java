@@ -35,7 +35,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
         map.shards().forEach((id, shard) -> shards.put(id, new PromotionRules(map, shard, new ArrayList<>())));
         for (NodeReport report : reports) {
             Shard shard = map.sharded() ? map.shardOf(report.nodeId()) : map.onlyShard();
-            if (shard != null && (!map.sharded() || report.clusterId().equals(map.clusterId()))) {
+            if (shard != null && (!map.sharded() || report.belongsTo(map))) {
                 Objects.requireNonNull(shards.get(shard.id())).reports.add(report);
             }
         }
@@ -72,7 +72,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
     }
 
     private boolean hasSeen(NodeReport report, Node registered) {
-        return report.clusterId().equals(map.clusterId()) && report.mapVersion() >= registered.registeredAt();
+        return report.belongsTo(map) && report.mapVersion() >= registered.registeredAt();
     }
 
     /** Returns true if the node has every confirmed write or, without a write quorum, recent enough data. */

@@ -70,9 +70,7 @@ public final class RecoveryRules {
      */
     static @Nullable String againstRefounding(ClusterMap newest, Collection<NodeReport> fenced) {
         for (PromotionRules rules : PromotionRules.ofShards(newest, fenced)) {
-            List<Node> missing = members(rules)
-                    .filter(node -> rules.reportOf(node.id()) == null)
-                    .toList();
+            List<Node> missing = unresponsive(rules).toList();
             if (missing.size() >= (rules.isLed() ? rules.shard().minInSync() : 1)) {
                 return "These servers did not respond and may have a newer map: " + addresses(missing)
                         + ". Start them, or make sure that they stay stopped and add FORCE, which can lose confirmed writes";
@@ -97,8 +95,7 @@ public final class RecoveryRules {
                 return "The server at " + report.endpoint() + " has just started. Repeat the command in a moment";
             }
         }
-        List<Node> missing = members(rules)
-                .filter(node -> rules.reportOf(node.id()) == null)
+        List<Node> missing = unresponsive(rules)
                 .filter(node ->
                         rules.reports().stream().map(NodeReport::endpoint).noneMatch(node.endpoint()::sameAddress))
                 .toList();
@@ -143,9 +140,9 @@ public final class RecoveryRules {
                 + rules.shard().epoch() + others;
     }
 
-    private static Stream<Node> members(PromotionRules rules) {
+    private static Stream<Node> unresponsive(PromotionRules rules) {
         return rules.map().nodes().values().stream()
-                .filter(node -> node.shardId().equals(rules.shard().id()));
+                .filter(node -> node.shardId().equals(rules.shard().id()) && rules.reportOf(node.id()) == null);
     }
 
     private static String addresses(List<Node> nodes) {

@@ -71,7 +71,7 @@ public final class Groups {
     }
 
     public static Endpoint endpoint(String node) {
-        return Endpoint.of(node, 6379);
+        return new Endpoint(node, 6379, 0, 0, "");
     }
 
     public static Leader leader(String node) {

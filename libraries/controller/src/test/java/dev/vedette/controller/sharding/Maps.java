@@ -30,7 +30,7 @@ final class Maps {
 
     /** Returns a cluster in which each node leads a shard of the same name. */
     static ClusterMap of(String first, String... others) {
-        ClusterMap map = ClusterMap.ofLoneNode("cluster", first, WriteQuorum.OFF, leader(first), endpoint(first));
+        ClusterMap map = ClusterMap.ofLoneNode("cluster", first, WriteQuorum.OFF, leader(first), endpoint(first), 1);
         for (String id : others) {
             map = apply(map, new MapChange.Join(leader(id), endpoint(id), id, SlotSet.EMPTY));
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** A cluster of two shards. */
 @NullUnmarked
-final class ClusterDeployment extends Deployment implements ShardedMode.Settings {
+final class ClusterDeployment extends Deployment {
     ClusterDeployment(World world, Setup setup) {
         super(world, setup);
     }
@@ -40,7 +40,12 @@ final class ClusterDeployment extends Deployment implements ShardedMode.Settings
 
     @Override
     void startServer(SimulatedProcess process) {
-        process.cluster = new ShardedMode(process.platform, process.log, process.transport, process.store.agent, this);
+        process.cluster = new ShardedMode(
+                process.platform,
+                process.log,
+                process.transport,
+                process.store.agent,
+                () -> new ShardedMode.Settings(Setup.DOWN_AFTER_MS, ""));
         process.log.open(process.cluster.controller::schedule);
     }
 
@@ -227,20 +232,5 @@ final class ClusterDeployment extends Deployment implements ShardedMode.Settings
                             server.agent().nodeId(),
                             world.ledger.owner(slot).leader().nodeId())));
         }
-    }
-
-    @Override
-    public long nodeTimeoutMs() {
-        return Setup.DOWN_AFTER_MS;
-    }
-
-    @Override
-    public String announcedHost() {
-        return "";
-    }
-
-    @Override
-    public List<String> discovered() {
-        return List.of();
     }
 }

@@ -15,8 +15,9 @@ class ProposalRelayTest {
 
     private final ProposalRelay relay = new ProposalRelay();
     private final ClusterMap map = ClusterMap.ofGroup(
-            "a", WriteQuorum.MAJORITY, new Leader("m", "start", "copy"), Endpoint.of("m", 1), true, 3, 1);
-    private final List<MapChange> open = List.of(new MapChange.Register("p", "start", "", Endpoint.of("p", 1)));
+            "a", WriteQuorum.MAJORITY, new Leader("m", "start", "copy"), new Endpoint("m", 1, 0, 0, ""), true, 3, 1);
+    private final List<MapChange> open =
+            List.of(new MapChange.Register("p", "start", "", new Endpoint("p", 1, 0, 0, "")));
 
     @Test
     void theLeaderSubmitsAtOnceAndRepeatsUntilAMapShowsTheOutcome() {

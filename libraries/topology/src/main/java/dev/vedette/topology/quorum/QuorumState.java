@@ -22,8 +22,8 @@ public record QuorumState(
         Leader self, Endpoint endpoint, @Nullable ClusterMap map, long fence, Role role, Leadership leadership) {
 
     /** Returns the state after a start. {@code self} must have a new start id. */
-    public static QuorumState start(Leader self, Endpoint endpoint, @Nullable ClusterMap storedMap) {
-        return new QuorumState(self, endpoint, storedMap, 0, new Role.Waiting(), Leadership.NEW);
+    public static QuorumState start(Leader self, Endpoint endpoint, @Nullable ClusterMap storedMap, long fence) {
+        return new QuorumState(self, endpoint, storedMap, fence, new Role.Waiting(), Leadership.NEW);
     }
 
     /** Returns true if the map belongs to another cluster than the one that this node obeys. */

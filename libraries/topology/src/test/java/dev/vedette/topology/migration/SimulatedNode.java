@@ -46,7 +46,10 @@ final class SimulatedNode {
         this.world = world;
         this.index = index;
         state = QuorumState.start(
-                new Leader("node" + index, world.newId(), world.newId()), Endpoint.of("host", index + 1), null);
+                new Leader("node" + index, world.newId(), world.newId()),
+                new Endpoint("host", index + 1, 0, 0, ""),
+                null,
+                0);
     }
 
     String id() {
@@ -272,7 +275,7 @@ final class SimulatedNode {
         Data kept = diskLost ? Data.EMPTY : data.upTo(aofOffset);
         Leader self = state.self();
         String copyId = kept.equals(data) && !diskLost ? self.copyId() : world.newId();
-        state = QuorumState.start(new Leader(id(), world.newId(), copyId), state.endpoint(), state.map());
+        state = QuorumState.start(new Leader(id(), world.newId(), copyId), state.endpoint(), state.map(), 0);
         data = kept;
         aofOffset = kept.offset;
         wiped |= diskLost;

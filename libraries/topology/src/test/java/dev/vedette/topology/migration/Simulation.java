@@ -72,7 +72,7 @@ final class Simulation {
         }
         QuorumState first = nodes.getFirst().state;
         map = ClusterMap.ofLoneNode(
-                CLUSTER, "shard0", quorum ? WriteQuorum.MAJORITY : WriteQuorum.OFF, first.self(), first.endpoint());
+                CLUSTER, "shard0", quorum ? WriteQuorum.MAJORITY : WriteQuorum.OFF, first.self(), first.endpoint(), 1);
         commit(new MapChange.AddSlots("shard0", SlotSet.of(0, Data.SLOTS - 1)));
         for (SimulatedNode node : nodes.subList(1, count)) {
             commit(new MapChange.Join(node.state.self(), node.state.endpoint(), "shard" + node.index, SlotSet.EMPTY));

@@ -22,8 +22,9 @@ class QuorumRulesTest {
     private static final Copy P = new Copy("p", "c");
     private static final Copy Q = new Copy("q", "c");
 
-    private ClusterMap map = ClusterMap.ofGroup("g", WriteQuorum.MAJORITY, M, Endpoint.of("m", 1), false, 3, 5);
-    private QuorumState state = QuorumState.start(M, Endpoint.of("m", 1), null);
+    private ClusterMap map =
+            ClusterMap.ofGroup("g", WriteQuorum.MAJORITY, M, new Endpoint("m", 1, 0, 0, ""), false, 3, 5);
+    private QuorumState state = QuorumState.start(M, new Endpoint("m", 1, 0, 0, ""), null, 0);
     private long nowMs;
     private long streamEnd = 100;
 
@@ -94,8 +95,9 @@ class QuorumRulesTest {
     @Test
     void foreignAndFencedMapsAreIgnored() {
         leadThreeCopies();
-        assertFalse(state.accepts(ClusterMap.ofGroup("other", WriteQuorum.MAJORITY, M, Endpoint.of("m", 1), false, 3, 5)
-                .refounded(1)));
+        assertFalse(state.accepts(
+                ClusterMap.ofGroup("other", WriteQuorum.MAJORITY, M, new Endpoint("m", 1, 0, 0, ""), false, 3, 5)
+                        .refounded(1)));
         ClusterMap next =
                 MapRules.apply(map, new MapChange.SetVoters(List.of("v"))).map();
         assertTrue(state.accepts(next));

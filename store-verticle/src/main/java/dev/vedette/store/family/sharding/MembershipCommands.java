@@ -29,21 +29,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The CLUSTER subcommands about this node, its links and its membership. */
-final class MembershipCommands {
-
+record MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
     private static final int CLUSTER_PORT_OFFSET = 10_000;
     private static final int PORT_MAX = 65_535;
     private static final byte[] FLUSHALL = "FLUSHALL".getBytes(StandardCharsets.US_ASCII);
-
-    private final ClusterMode cluster;
-    private final Dataset dataset;
-    private final Roles roles;
-
-    MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
-        this.cluster = cluster;
-        this.dataset = dataset;
-        this.roles = roles;
-    }
 
     private SlotLayout layout() {
         return cluster.state.layout();

@@ -20,20 +20,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The CLUSTER subcommands that inspect slots or change their owners. */
-final class SlotCommands {
-
+record SlotCommands(ClusterState state, MapChanges changes, SlotMoves moves) {
     private static final String INVALID_SLOT = "ERR Invalid or out of range slot";
     private static final int SCAN_STEP = 1024;
-
-    private final ClusterState state;
-    private final MapChanges changes;
-    private final SlotMoves moves;
-
-    SlotCommands(ClusterState state, MapChanges changes, SlotMoves moves) {
-        this.moves = moves;
-        this.state = state;
-        this.changes = changes;
-    }
 
     void keySlot(Call call) {
         call.out().integer(HashSlot.of(call.bytes(2)));

@@ -12,15 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** CLUSTER SLOT-STATS. Its only metric is the key count, as in Redis and Valkey by default. */
-final class SlotStats {
-
+record SlotStats(ClusterState state) {
     private static final int DEFAULT_LIMIT = 16;
-
-    private final ClusterState state;
-
-    SlotStats(ClusterState state) {
-        this.state = state;
-    }
 
     void run(Call call) {
         if (call.argc() == 5 && call.args().is(2, "slotsrange")) {

@@ -19,16 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Writes the map in the formats of CLUSTER NODES, REPLICAS, SLOTS and SHARDS. */
-final class TopologyReplies {
-
-    private final ClusterState state;
-    private final Dataset dataset;
-
-    TopologyReplies(ClusterState state, Dataset dataset) {
-        this.state = state;
-        this.dataset = dataset;
-    }
-
+record TopologyReplies(ClusterState state, Dataset dataset) {
     // ------------------------------------------------------------------ NODES and REPLICAS
 
     void nodes(Call call) {
@@ -114,9 +105,9 @@ final class TopologyReplies {
         }
         out.integer(state.portFor(session, node));
         out.bulk(node.id());
-        boolean withIp = state.endpointType() != ClusterState.EndpointType.IP;
-        boolean withHostname = state.endpointType() != ClusterState.EndpointType.HOSTNAME
-                && !endpoint.hostname().isEmpty();
+        boolean withIp = !state.endpointType().equals("ip");
+        boolean withHostname =
+                !state.endpointType().equals("hostname") && !endpoint.hostname().isEmpty();
         out.map((withIp ? 1 : 0) + (withHostname ? 1 : 0));
         if (withIp) {
             field(out, "ip", endpoint.host());
