@@ -30,7 +30,13 @@ final class CanonicalWriter {
     private int deepest;
 
     /** A parsed value and its nesting depth, which is 0 for a scalar. */
-    record Parsed(Node node, int depth) {}
+    record Parsed(Node node, int depth) {
+
+        /** Converts canonical text into its stored form. */
+        static Parsed of(Packed text, int depth) {
+            return new Parsed(text.length() <= Packed.CONTAINER_BYTES_MAX ? text : ContainerBuilder.index(text), depth);
+        }
+    }
 
     CanonicalWriter(int inputBytes, Budget budget) {
         this.budget = budget;
@@ -83,13 +89,19 @@ final class CanonicalWriter {
         endValue();
     }
 
-    /** Writes a number whose text is already canonical. */
-    void number(char[] chars, int from, int to) {
+    /** Writes a number and returns true if its text needs no conversion. */
+    boolean numberIfCanonical(char[] chars, int from, int to) {
         out.ensure(to - from);
+        int end = out.length;
         for (int at = from; at < to; at++) {
-            out.bytes[out.length++] = (byte) chars[at];
+            out.bytes[end++] = (byte) chars[at];
         }
+        if (CanonicalCheck.number(out.bytes, out.length, end) != end) {
+            return false;
+        }
+        out.length = end;
         endValue();
+        return true;
     }
 
     private void endValue() {
@@ -129,7 +141,6 @@ final class CanonicalWriter {
     }
 
     Parsed finish() {
-        Packed text = out.toPacked();
-        return new Parsed(text.length() <= Packed.CONTAINER_BYTES_MAX ? text : ContainerBuilder.index(text), deepest);
+        return Parsed.of(out.toPacked(), deepest);
     }
 }

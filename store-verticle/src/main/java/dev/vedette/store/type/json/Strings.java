@@ -9,7 +9,7 @@ import java.util.HexFormat;
 final class Strings {
 
     private static final String ESCAPED = "\"\\\b\f\n\r\t";
-    private static final String ESCAPES = "\"\\bfnrt";
+    static final String ESCAPES = "\"\\bfnrt";
 
     private Strings() {}
 

@@ -17,6 +17,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.Arrays;
 import java.util.Objects;
 
 /** Parses JSON text (RFC 8259, UTF-8) with Jackson's streaming parser. Syntax errors have the form of Redis's. Thread-safe. */
@@ -26,8 +27,6 @@ final class TextParser {
     private static final int DECODED_AT_ONCE_MAX = 32 << 10;
 
     private static final int NUMBER_LENGTH_MAX = 1000;
-    /** An integer with up to this many characters fits into a long. */
-    private static final int LONG_DIGITS = 18;
 
     /** Clients choose the member names, so a table of names that is shared between parsers would be copied constantly. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -44,6 +43,12 @@ final class TextParser {
 
     static CanonicalWriter.Parsed parse(byte[] bytes, int offset, int length, Budget budget) {
         budget.checkGrowth(0, length);
+        int depth = CanonicalCheck.depth(bytes, offset, offset + length);
+        if (depth != CanonicalCheck.FAILED) {
+            // The caller may reuse its array.
+            return CanonicalWriter.Parsed.of(
+                    new Packed(Arrays.copyOfRange(bytes, offset, offset + length), 0, length), depth);
+        }
         // Jackson holds a long string twice, at two bytes per character.
         budget.reserve(2L * length);
         CanonicalWriter out = new CanonicalWriter(length, budget);
@@ -107,32 +112,11 @@ final class TextParser {
                     out.name(chars, from, to);
                 } else if (token == JsonToken.VALUE_STRING) {
                     out.string(chars, from, to);
-                } else if (isCanonical(chars, from, to, token == JsonToken.VALUE_NUMBER_INT)) {
-                    out.number(chars, from, to);
-                } else {
+                } else if (!out.numberIfCanonical(chars, from, to)) {
                     out.scalar(normalize(parser));
                 }
             }
         }
-    }
-
-    /** Recognizes the common numbers that need no conversion. */
-    private static boolean isCanonical(char[] chars, int from, int to, boolean integer) {
-        if (integer) {
-            return to - from <= LONG_DIGITS && !(chars[from] == '-' && chars[from + 1] == '0');
-        }
-        if (to - from > Numbers.EXACT_DIGITS + 1 || (chars[to - 1] == '0' && chars[to - 2] != '.')) {
-            return false;
-        }
-        int zeros = 0;
-        for (int at = from; at < to; at++) {
-            // Five leading zeros after the point call for an exponent.
-            zeros = chars[at] == '0' ? zeros + 1 : 0;
-            if (chars[at] > '9' || zeros > 4) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static Packed normalize(JsonParser parser) throws IOException {

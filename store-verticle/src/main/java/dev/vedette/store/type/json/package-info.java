@@ -4,6 +4,7 @@
  *
  * <ul>
  *   <li>Input: {@code TextParser} and {@code CborParser} produce canonical text through {@code CanonicalWriter}.
+ *       {@code CanonicalCheck} recognizes input that is canonical already.
  *   <li>Storage: an immutable tree of {@code Node}s. {@code Containers} has the operations on it.
  *   <li>Paths: {@code PathParser} parses them, {@code Query} selects the matches, and {@code Edit} rewrites them.
  *   <li>Commands: {@code JsonCommands} declares them. Handlers run in a {@code JsonCall}, within a {@code Budget}.

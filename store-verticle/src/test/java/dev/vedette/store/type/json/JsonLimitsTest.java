@@ -65,7 +65,7 @@ class JsonLimitsTest {
 
     @Test
     void aLargeTextNeedsFreeMemory() {
-        byte[] text = array(500_000, i -> "0").getBytes(UTF_8);
+        byte[] text = array(600_000, i -> "0").getBytes(UTF_8);
         Refusal refusal = assertThrows(
                 Refusal.class, () -> TextParser.parse(text, 0, text.length, new Budget(false, bytes -> false)));
         assertTrue(refusal.reply().startsWith("OOM "), refusal.reply());

@@ -12,6 +12,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.Strictness;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -81,6 +82,32 @@ class TextParserTest {
         assertTrue(accepted > 1000 && accepted < 19_000, "accepted " + accepted);
     }
 
+    private static String outcome(byte[] text) {
+        try {
+            return canonical(text);
+        } catch (Refusal refusal) {
+            return "refused";
+        }
+    }
+
+    /** A trailing space makes the check for canonical text fail, so that Jackson parses the text. */
+    @Test
+    void theCheckForCanonicalTextAgreesWithTheParser() {
+        int recognized = 0;
+        for (int run = 0; run < 50_000; run++) {
+            byte[] text =
+                    json.damage(json.value(6).toString(), "{}[]\",:\\0.-eab").getBytes(UTF_8);
+            for (int i = text.length == 0 ? 0 : json.random.nextInt(3); i > 0; i--) {
+                text[json.random.nextInt(text.length)] = (byte) json.random.nextInt();
+            }
+            byte[] spaced = Arrays.copyOf(text, text.length + 1);
+            spaced[text.length] = ' ';
+            assertEquals(outcome(spaced), outcome(text), () -> HexFormat.of().formatHex(text));
+            recognized += CanonicalCheck.depth(text, 0, text.length) == CanonicalCheck.FAILED ? 0 : 1;
+        }
+        assertTrue(recognized > 2000, "recognized " + recognized);
+    }
+
     @Test
     void aDoubleHasOneTextHoweverItIsWritten() {
         Random random = json.random;
@@ -127,9 +154,19 @@ class TextParserTest {
         }
     }
 
-    /** An overlong form, an encoded surrogate, a truncated sequence, a byte order mark, and UTF-16. */
+    /** Overlong forms, a surrogate, a value beyond Unicode, a truncated sequence, a byte order mark, and UTF-16. */
     @ParameterizedTest
-    @ValueSource(strings = {"22c0af22", "22eda08022", "22e28222", "efbbbf31", "005b005d"})
+    @ValueSource(
+            strings = {
+                "22c0af22",
+                "22e080af22",
+                "22f08080af22",
+                "22eda08022",
+                "22f490808022",
+                "22e28222",
+                "efbbbf31",
+                "005b005d"
+            })
     void onlyUtf8IsAccepted(String hex) {
         assertThrows(Refusal.class, () -> canonical(HexFormat.of().parseHex(hex)));
     }
