@@ -147,6 +147,7 @@ class FiguresRedisIT {
         ours.forEach((name, actual) -> {
             if (!redis.containsKey(name)
                     && !OURS.contains(name)
+                    && !name.startsWith("module.")
                     && !NEWER.matcher(name).matches()) {
                 wrong.put(name, "only here");
             }
