@@ -53,6 +53,7 @@ def order(lines: int) -> dict[str, object]:
 
 SMALL_LINES, LARGE_LINES = 6, 10_300
 SMALL = text(order(SMALL_LINES))
+SPACED = json.dumps(order(SMALL_LINES))
 LARGE = text(order(LARGE_LINES))
 HASH_FIELDS = [word for name, value in order(SMALL_LINES).items() for word in (name, value if isinstance(value, str) else text(value))]
 
@@ -100,6 +101,7 @@ def cases(vedette: servers.Server, kvrocks: servers.Server) -> list[Case]:
     delete_small = (["DEL", *(f"few:{i:012}" for i in range(KEYS))],)
     return [
         *(Case("JSON.SET, 1 KB", server, ["JSON.SET", f"doc:{RANDOM}", "$", SMALL]) for server in both),
+        *(Case("JSON.SET, 1 KB with spaces", server, ["JSON.SET", f"doc:{RANDOM}", "$", SPACED]) for server in both),
         Case("HSET, 13 fields", vedette, ["HSET", f"hash:{RANDOM}", *HASH_FIELDS]),
         *(Case("JSON.GET, 1 KB", server, ["JSON.GET", f"doc:{RANDOM}"]) for server in both),
         Case("HGETALL, 13 fields", vedette, ["HGETALL", f"hash:{RANDOM}"]),
