@@ -87,8 +87,7 @@ final class Replicas {
 
     /** Sends an error to a replica that has not been added, and closes its connection. */
     void refuse(ServedReplica replica, String error) {
-        replica.write(error, node.nowMillis())
-                .onComplete(sent -> replica.socket().close());
+        replica.write(error, node.nowMillis()).onComplete(sent -> replica.hangUp());
     }
 
     // ------------------------------------------------------------------ disconnecting
