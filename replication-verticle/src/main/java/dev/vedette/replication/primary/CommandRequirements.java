@@ -4,6 +4,7 @@ import static dev.vedette.wire.rdb.ServerVersion.redis;
 import static dev.vedette.wire.rdb.ServerVersion.valkey;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.rdb.BundledModule;
 import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.Requirement;
@@ -61,7 +62,9 @@ final class CommandRequirements {
 
     /** Returns false if every form of the command, named in upper case, works on Redis 7.0. */
     static boolean mayHaveAny(String name) {
-        return WITH_NEWER_ARGUMENTS.contains(name) || COMMANDS.containsKey(name);
+        return WITH_NEWER_ARGUMENTS.contains(name)
+                || COMMANDS.containsKey(name)
+                || BundledModule.ofCommand(name) != null;
     }
 
     /**
@@ -75,6 +78,10 @@ final class CommandRequirements {
         List<Requirement> found = new ArrayList<>(0);
         if (COMMANDS.containsKey(name)) {
             found.add(COMMANDS.get(name));
+        }
+        BundledModule module = BundledModule.ofCommand(name);
+        if (module != null) {
+            found.add(module.requirement(name));
         }
         switch (name) {
             case "SET" -> set(args, found);

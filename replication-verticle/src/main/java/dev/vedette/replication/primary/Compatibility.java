@@ -7,12 +7,15 @@ import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.replication.node.PeerQuery;
 import dev.vedette.wire.bus.ReplicationConfig;
+import dev.vedette.wire.rdb.BundledModule;
 import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.rdb.Requirement;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * still acknowledge its offset.
  *
  * <p>A replica is disconnected before the first such command. Its next PSYNC gets a full sync if it can hold the
- * dataset, and otherwise an error with the reason. A replica that announces no version is probed when the version first
- * matters.
+ * dataset, and otherwise an error with the reason. A replica is probed when its modules, or a version that it did not
+ * announce, first matter.
  */
 final class Compatibility {
 
@@ -29,6 +32,8 @@ final class Compatibility {
 
     /** The command at which a replica's stream was stopped. */
     private record Stop(long position, Requirement requirement) {}
+
+    private record Abilities(ServerVersion version, Set<BundledModule> modules) {}
 
     private final NodeServices node;
     private final Replicas replicas;
@@ -45,10 +50,13 @@ final class Compatibility {
         config = newConfig;
     }
 
-    /** Runs {@code admit} once the replica's version is known, or at once if the version does not matter yet. */
+    /** Runs {@code admit} after the replica has been probed, or at once if the results do not matter yet. */
     void beforeSync(ServedReplica replica, Runnable admit) {
-        boolean matters = !replica.link.profile().features().isEmpty() || stopsByReplica.containsKey(replica.name);
-        if (matters && replica.version == null) {
+        Stop stop = stopsByReplica.get(replica.name);
+        if ((stop != null && replica.needsProbeFor(stop.requirement()))
+                || replica.link.profile().features().keySet().stream()
+                        .map(DataFeature::requirement)
+                        .anyMatch(replica::needsProbeFor)) {
             probe(replica, admit);
         } else {
             admit.run();
@@ -58,7 +66,7 @@ final class Compatibility {
     /** Returns false if a partial resync would stop at the same command as the replica's previous connection. */
     boolean mayContinue(ServedReplica replica) {
         Stop stop = stopsByReplica.get(replica.name);
-        if (stop != null && replica.link.offset() - 1 <= stop.position() && !meets(replica, stop.requirement())) {
+        if (stop != null && replica.link.offset() - 1 <= stop.position() && !replica.meets(stop.requirement())) {
             return false;
         }
         stopsByReplica.remove(replica.name);
@@ -84,7 +92,7 @@ final class Compatibility {
         for (Map.Entry<DataFeature, String> use :
                 replica.link.profile().features().entrySet()) {
             Requirement requirement = use.getKey().requirement();
-            if (!meets(replica, requirement)) {
+            if (!replica.meets(requirement)) {
                 return use.getValue() + " has " + requirement;
             }
             if (use.getKey() == DataFeature.FIELD_TTL
@@ -100,10 +108,10 @@ final class Compatibility {
     /**
      * Handles a replica whose stream has reached a command that it may not support.
      *
-     * @param resume runs if the replica's version was unknown and has now been determined
+     * @param resume runs if the replica had to be probed first
      */
     void stopped(ServedReplica replica, long position, Requirement requirement, Runnable resume) {
-        if (replica.version == null) {
+        if (replica.needsProbeFor(requirement)) {
             probe(replica, resume);
             return;
         }
@@ -121,26 +129,30 @@ final class Compatibility {
 
     private void probe(ServedReplica replica, Runnable then) {
         PeerQuery.send(node.vertx(), config, replica.link.host(), replica.link.listeningPort(), VersionProbe.commands())
-                .map(VersionProbe::version)
+                .map(replies -> new Abilities(VersionProbe.version(replies), VersionProbe.modules(replies)))
                 .onComplete(probed -> {
-                    if (probed.succeeded()) {
-                        replica.version = probed.result();
-                    } else {
-                        replica.version = replica.link.profile().assumed();
-                        replica.versionAssumed = true;
-                        node.log().log(
-                                INFO,
-                                "Could not query the version of replica " + replica.name + " ("
-                                        + NodeServices.reason(probed.cause()) + "); assuming " + replica.version);
+                    Abilities found = probed.succeeded() ? probed.result() : assumed(replica, probed.cause());
+                    if (replica.version == null) {
+                        replica.version = found.version();
+                        replica.versionAssumed = probed.failed();
                     }
+                    replica.modules = found.modules();
                     if (!replica.isGone()) {
                         then.run();
                     }
                 });
     }
 
-    private static boolean meets(ServedReplica replica, Requirement requirement) {
-        return replica.version != null && replica.version.meets(requirement);
+    /** Returns the announced or configured version, with the modules that it includes by default. */
+    private Abilities assumed(ServedReplica replica, Throwable probeFailure) {
+        ServerVersion version = Objects.requireNonNullElse(
+                replica.version, replica.link.profile().assumed());
+        node.log().log(
+                INFO,
+                "Could not query the version of replica " + replica.name + " (" + NodeServices.reason(probeFailure)
+                        + "); assuming " + version);
+        return new Abilities(
+                version, version.isAtLeast(BundledModule.INCLUDED_SINCE) ? Set.of(BundledModule.values()) : Set.of());
     }
 
     private static String describe(ServedReplica replica) {

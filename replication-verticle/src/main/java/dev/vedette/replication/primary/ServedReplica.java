@@ -5,6 +5,8 @@ import dev.vedette.bus.local.ToReplication.ReplicaLink;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.bus.TrafficCounter;
+import dev.vedette.wire.rdb.BundledModule;
+import dev.vedette.wire.rdb.Requirement;
 import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -100,6 +102,9 @@ final class ServedReplica {
     ServerVersion version;
     /** True if the probe failed and {@link #version} is the configured assumption. */
     boolean versionAssumed;
+    /** The replica's modules; null until it has been probed. */
+    @Nullable
+    Set<BundledModule> modules;
     /** Limits the stream to commands that the replica can apply. Created on first use; never for a Vedette replica. */
     @Nullable
     StreamGate gate;
@@ -143,6 +148,23 @@ final class ServedReplica {
         this.sinceMillis = nowMillis;
         this.lastSentMillis = nowMillis;
         this.name = link.host() + ":" + (link.listeningPort() == 0 ? "<unknown-replica-port>" : link.listeningPort());
+    }
+
+    /** Returns true if the replica is known to have the feature. */
+    boolean meets(Requirement requirement) {
+        if (dependsOnModules(requirement)) {
+            return modules != null && modules.contains(requirement.module());
+        }
+        return version != null && version.meets(requirement);
+    }
+
+    /** Returns true if {@link #meets} is false only because the replica has not been probed. */
+    boolean needsProbeFor(Requirement requirement) {
+        return dependsOnModules(requirement) ? modules == null : version == null;
+    }
+
+    private boolean dependsOnModules(Requirement requirement) {
+        return requirement.module() != null && !ServerVersion.VEDETTE.equals(version);
     }
 
     State state() {

@@ -2,8 +2,8 @@ package dev.vedette.replication.primary;
 
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.wire.rdb.Requirement;
-import dev.vedette.wire.rdb.ServerVersion;
 import io.netty.buffer.ByteBuf;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Scans the backlog ahead of one replica, so that it is sent only commands that it can apply. */
@@ -14,10 +14,10 @@ final class StreamGate {
     private final Backlog.Cursor ahead;
     private final StreamScanner scanner;
 
-    /** @param version the replica's version; while it is null, every command that Redis 7.0 lacks is an obstacle */
-    StreamGate(Backlog.Cursor ahead, @Nullable ServerVersion version) {
+    /** @param supported whether the replica is known to meet a requirement */
+    StreamGate(Backlog.Cursor ahead, Predicate<Requirement> supported) {
         this.ahead = ahead;
-        this.scanner = new StreamScanner(ahead.position(), needed -> version != null && version.meets(needed));
+        this.scanner = new StreamScanner(ahead.position(), supported);
     }
 
     /** Returns how many bytes from {@code position} on may be sent. */

@@ -72,7 +72,7 @@ final class StreamSender {
         if (obstacle != null) {
             replica.stopped = true;
             compatibility.stopped(replica, cursor.position(), obstacle, () -> {
-                replica.gate = null; // scan the command again, now with the version
+                replica.gate = null; // scan the command again, now with the results of the probe
                 replica.stopped = false;
                 send(replica);
             });
@@ -89,7 +89,7 @@ final class StreamSender {
         }
         StreamGate gate = replica.gate;
         if (gate == null) {
-            gate = new StreamGate(backlog.cursorAt(cursor.position()), replica.version);
+            gate = new StreamGate(backlog.cursorAt(cursor.position()), replica::meets);
             replica.gate = gate;
         }
         return gate.sendable(cursor.position());

@@ -2,18 +2,24 @@ package dev.vedette.replication.primary;
 
 import static dev.vedette.wire.rdb.ServerVersion.redis;
 
+import dev.vedette.wire.rdb.BundledModule;
 import dev.vedette.wire.rdb.ServerVersion;
 import dev.vedette.wire.resp.Reply;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Determines the version of a Redis replica, which does not announce it. Each probe is a command without its arguments.
- * Redis checks the name and the arity before authentication, so the probes need no password and execute nothing.
+ * Determines a replica's modules and, for Redis, which does not announce it, its version. Each probe is a command without
+ * its arguments. Redis checks the name and the arity before authentication, so the probes need no password and change
+ * nothing.
  */
 final class VersionProbe {
 
     private record Step(String command, ServerVersion since) {}
 
+    private static final String UNKNOWN = "ERR unknown command";
     private static final ServerVersion OLDEST = redis(7, 0);
 
     private static final List<Step> STEPS = List.of(
@@ -28,7 +34,24 @@ final class VersionProbe {
     private VersionProbe() {}
 
     static List<List<String>> commands() {
-        return STEPS.stream().map(step -> List.of(step.command())).toList();
+        return Stream.concat(
+                        STEPS.stream().map(Step::command),
+                        Stream.of(BundledModule.values()).map(BundledModule::probe))
+                .map(List::of)
+                .toList();
+    }
+
+    /** Returns the replica's modules, given the replies to {@link #commands}, which {@link #version} has accepted. */
+    static Set<BundledModule> modules(List<Reply> replies) {
+        Set<BundledModule> modules = EnumSet.noneOf(BundledModule.class);
+        int next = STEPS.size();
+        for (BundledModule module : BundledModule.values()) {
+            // A module checks the arity itself, after authentication, so any other error also proves the command.
+            if (!(replies.get(next++) instanceof Reply.Error(String text) && text.startsWith(UNKNOWN))) {
+                modules.add(module);
+            }
+        }
+        return modules;
     }
 
     /**
@@ -40,7 +63,7 @@ final class VersionProbe {
         ServerVersion version = OLDEST;
         for (int i = 0; i < STEPS.size(); i++) {
             String error = replies.get(i) instanceof Reply.Error(String text) ? text : "not an error";
-            if (error.startsWith("ERR unknown command")) {
+            if (error.startsWith(UNKNOWN)) {
                 break;
             } else if (!error.startsWith("ERR wrong number of arguments")) {
                 throw new IllegalArgumentException("unexpected reply: " + error);

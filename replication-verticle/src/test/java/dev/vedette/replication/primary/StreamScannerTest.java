@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.rdb.BundledModule;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormat;
 import dev.vedette.wire.rdb.RdbVersion;
@@ -20,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +71,9 @@ class StreamScannerTest {
                 "XADD s IDMP p i 1-1 f v | redis-8.8",
                 "XTRIM s MINID 5 DELREF | redis-8.2 redis-8.8",
                 "XNACK s g FAIL IDS 1 1-1 | redis-8.8",
+                "bf.add k item | redis-8.2 redis-8.8",
+                "JSON.SET k $ 1 | redis-8.2 redis-8.8",
+                "SET bf.add json.set PXAT 5 | all",
                 "BITOP xor d a | all",
                 "BITOP DIFF d a b | redis-8.2 redis-8.8",
                 "ZUNIONSTORE d 2 aggregate count AGGREGATE MAX | all",
@@ -148,6 +153,18 @@ class StreamScannerTest {
             StreamScanner scanner = scanner("redis-7.0");
             assertDoesNotThrow(() -> scanner.scan(Unpooled.wrappedBuffer(bytes)), "seed " + seed);
         }
+    }
+
+    @Test
+    void theProbeFindsModulesWhateverTheVersion() {
+        List<Reply> replies = VersionProbe.commands().stream()
+                .<Reply>map(command -> new Reply.Error(
+                        command.equals(List.of("JSON.GET"))
+                                ? "NOAUTH Authentication required."
+                                : "ERR unknown command 'x'"))
+                .toList();
+        assertEquals(ServerVersion.redis(7, 0), VersionProbe.version(replies));
+        assertEquals(Set.of(BundledModule.JSON), VersionProbe.modules(replies));
     }
 
     @Test

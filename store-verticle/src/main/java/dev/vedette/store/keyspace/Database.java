@@ -3,6 +3,7 @@ package dev.vedette.store.keyspace;
 import dev.vedette.wire.resp.HashSlot;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -35,6 +36,7 @@ public final class Database {
         final DataBytes bytes;
         final FieldExpiry fieldExpiry = new FieldExpiry();
         final FeatureIndex features = new FeatureIndex();
+        final ModuleKeys moduleKeys = new ModuleKeys();
         final ExpiryCycle expiryCycle = new ExpiryCycle();
         final CapacityTrimming trimming = new CapacityTrimming();
 
@@ -401,6 +403,7 @@ public final class Database {
         content.bytes.added(entry);
         Expiry.scheduleFieldExpiry(this, entry);
         content.features.add(this, entry);
+        content.moduleKeys.added(entry);
         notifyStored(slot, entry);
     }
 
@@ -427,6 +430,7 @@ public final class Database {
             Entry entry = segment.object(slot);
             keyspace.valueRemoved(entry);
             content.bytes.removed(entry);
+            content.moduleKeys.removed(entry);
         }
     }
 
@@ -742,6 +746,11 @@ public final class Database {
     /** Returns a key whose value has the feature at the given time, or null. */
     public byte @Nullable [] keyWith(ValueFeature feature, long nowMillis) {
         return content.features.find(this, feature, nowMillis);
+    }
+
+    /** Returns the module types that have keys here, including keys that have expired and are not deleted yet. */
+    public Collection<ModuleKeys.OfType> moduleTypes() {
+        return content.moduleKeys.types();
     }
 
     /** Records that a command gave the key's value a feature; see {@link Value#features}. */

@@ -74,6 +74,32 @@ class OlderServerIT {
         }
     }
 
+    @Test
+    void aReplicaWithoutTheModuleGetsNoFilter() throws IOException {
+        try (Servers servers = new Servers(directory)) {
+            Node master = servers.start(Maker.VEDETTE);
+            Node old = servers.start(Maker.REDIS);
+            old.follow(master);
+            old.awaitUp();
+            run(master, "BF.RESERVE seen 0.01 100");
+            master.awaitLog("(Redis 7.0) cannot apply BF.RESERVE, which needs Redis's bloom module");
+            old.awaitLog("cannot load the dataset: key \"seen\" in database 0 has a probabilistic type");
+            try (Socket closed = new Socket()) {
+                closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+                run(master, "CMS.INITBYDIM counts 10 2");
+                run(master, "COPY counts later");
+                run(master, "DEL seen later");
+                assertTrue(psync(master, closed.getLocalPort()).contains("a key of type CMSk-TYPE in database 0"));
+                run(master, "CONFIG SET repl-assumed-replica-version redis-8.0");
+                assertTrue(psync(master, closed.getLocalPort()).startsWith("FULLRESYNC"));
+            }
+            run(master, "SET counts text");
+            old.awaitSynced(master);
+            assertEquals("text", run(old, "GET counts"));
+            assertEquals("0", old.info("stats", "unexpected_error_replies"));
+        }
+    }
+
     /** Returns the first line of the reply to a replica that announces the given port. */
     private static String psync(Node master, int port) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), master.port());

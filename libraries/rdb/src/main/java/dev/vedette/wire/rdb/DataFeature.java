@@ -19,6 +19,8 @@ public enum DataFeature {
     STREAM_NACK("stream entries released by XNACK", redis(8, 8), null),
     ARRAY("the type array", redis(8, 8), null),
     VECTOR_SET("the type vectorset", redis(8, 0), null),
+    PROBABILISTIC_TYPE(BundledModule.BLOOM.requirement("a probabilistic type")),
+    JSON_TYPE(BundledModule.JSON.requirement("a JSON document")),
     /** A function library that fails to load where Lua has no {@code server} table. */
     SERVER_LUA_API("a call of server.register_function", null, valkey(7, 2));
 
@@ -30,11 +32,25 @@ public enum DataFeature {
     private final Requirement requirement;
 
     DataFeature(String subject, @Nullable ServerVersion redis, @Nullable ServerVersion valkey) {
-        this.requirement = new Requirement(subject, redis, valkey);
+        this(new Requirement(subject, redis, valkey));
+    }
+
+    DataFeature(Requirement requirement) {
+        this.requirement = requirement;
     }
 
     public Requirement requirement() {
         return requirement;
+    }
+
+    /** Returns the feature of a module type, or null if it is not known which servers have the type. */
+    public static @Nullable DataFeature ofModuleType(String name) {
+        return switch (name) {
+            case "vectorset" -> VECTOR_SET;
+            case "MBbloom--", "MBbloomCF", "CMSk-TYPE", "TopK-TYPE", "TDIS-TYPE" -> PROBABILISTIC_TYPE;
+            case "ReJSON-RL" -> JSON_TYPE;
+            default -> null;
+        };
     }
 
     /** Returns the features of a function library, judged by its source text. */

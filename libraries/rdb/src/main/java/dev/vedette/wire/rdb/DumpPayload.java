@@ -135,10 +135,12 @@ public final class DumpPayload {
             case RdbFormat.VERSION_VALKEY_9 -> found.add(new Requirement(subject, null, valkey(9, 0)));
             default -> {}
         }
-        if (version >= 0
-                && payload[0] == RdbFormat.TYPE_MODULE_2
-                && OpaqueData.moduleName(ByteBuffer.wrap(payload).getLong(2)).equals("vectorset")) {
-            found.add(DataFeature.VECTOR_SET.requirement());
+        if (version >= 0 && payload[0] == RdbFormat.TYPE_MODULE_2) {
+            DataFeature feature = DataFeature.ofModuleType(
+                    OpaqueData.moduleName(ByteBuffer.wrap(payload).getLong(2)));
+            if (feature != null) {
+                found.add(feature.requirement());
+            }
         }
         return found;
     }

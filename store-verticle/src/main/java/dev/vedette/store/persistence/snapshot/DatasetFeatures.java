@@ -1,7 +1,9 @@
 package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.keyspace.ModuleKeys;
 import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.keyspace.ValueFeature;
 import dev.vedette.syntax.DataNames;
@@ -30,6 +32,9 @@ public final class DatasetFeatures {
                     }
                 }
             }
+            for (int number = 0; number < keyspace.databaseCount(); number++) {
+                addModules(keyspace.database(number), used);
+            }
         }
         if (contents != SnapshotContents.NOTHING) {
             for (byte[] code : libraries) {
@@ -38,6 +43,20 @@ public final class DatasetFeatures {
             }
         }
         return used;
+    }
+
+    private static void addModules(Database database, Map<DataFeature, String> used) {
+        for (ModuleKeys.OfType keys : database.moduleTypes()) {
+            DataFeature feature = DataFeature.ofModuleType(keys.typeName());
+            byte[] key = keys.exampleKey();
+            if (feature != null && feature.requirement().module() != null) {
+                used.putIfAbsent(
+                        feature,
+                        key == null
+                                ? "a key of type " + keys.typeName() + " in database " + database.number()
+                                : DataNames.describeKey(key, database.number()));
+            }
+        }
     }
 
     /** Returns the features of one value at the given time. */

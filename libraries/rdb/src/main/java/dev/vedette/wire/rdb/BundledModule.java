@@ -1,0 +1,55 @@
+package dev.vedette.wire.rdb;
+
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Redis modules whose data types are built in here. Another server's version does not determine them: Redis 8 can be
+ * built without modules, and older servers and Valkey can load them.
+ */
+@ApiStatus.Internal
+public enum BundledModule {
+    /** Valkey's Bloom module has only the BF commands, with other hash functions, and must not pass the probe. */
+    BLOOM("Redis's bloom module", "TDIGEST.MAX"),
+    JSON("a JSON module", "JSON.GET"),
+    /** Valkey's JSON module lacks this command. */
+    JSON_MERGE("Redis's JSON module", "JSON.MERGE");
+
+    /** The oldest server whose official builds include these modules. */
+    public static final ServerVersion INCLUDED_SINCE = ServerVersion.redis(8, 0);
+
+    private final String description;
+    private final String probe;
+
+    BundledModule(String description, String probe) {
+        this.description = description;
+        this.probe = probe;
+    }
+
+    /** Returns a command that a server has only if it has the module. */
+    public String probe() {
+        return probe;
+    }
+
+    public Requirement requirement(String subject) {
+        return new Requirement(subject, INCLUDED_SINCE, null, this);
+    }
+
+    /** Returns the module that provides a command, named in upper case, or null. */
+    public static @Nullable BundledModule ofCommand(String name) {
+        int dot = name.indexOf('.');
+        if (dot < 0) {
+            return null;
+        }
+        return switch (name.substring(0, dot)) {
+            case "BF", "CF", "CMS", "TOPK", "TDIGEST" -> BLOOM;
+            case "JSON" -> name.equals(JSON_MERGE.probe) ? JSON_MERGE : JSON;
+            default -> null;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return description;
+    }
+}
