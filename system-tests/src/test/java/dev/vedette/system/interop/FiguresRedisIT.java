@@ -102,7 +102,7 @@ class FiguresRedisIT {
 
     /** Fields that Redis 7.0 lacks and Redis 8.8 has. */
     private static final Pattern NEWER =
-            Pattern.compile("listener\\d\\..*|module\\..*|(pubsub|watching)_clients|total_(watched|blocking)_keys.*"
+            Pattern.compile("listener\\d\\..*|(pubsub|watching)_clients|total_(watched|blocking)_keys.*"
                     + "|allocator_muzzy|mem_overhead_db_hashtable_rehashing|expired_subkeys|evicted_scripts|acl_access_denied_.*"
                     + "|client_(query|output)_buffer_limit_disconnections|(instantaneous_)?eventloop_.*|db0\\.subexpiry"
                     + "|expired_(sub)?keys_active|master_(current|total)_sync_attempts|total_disconnect_time_sec"
