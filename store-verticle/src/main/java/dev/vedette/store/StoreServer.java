@@ -416,7 +416,7 @@ public final class StoreServer {
      */
     ReplicationInbox newInbox(Runnable onGarbage, Context context) {
         DatasetReplacement fullSync = new DatasetReplacement(
-                instance, dataset, scripting, roles, master, saving, appendOnly, loader, onGarbage, control);
+                instance, dataset, stats, scripting, roles, master, saving, appendOnly, loader, onGarbage, control);
         return new ReplicationInbox(
                 instance.clock,
                 dataset,

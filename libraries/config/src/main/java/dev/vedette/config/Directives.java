@@ -238,7 +238,7 @@ public final class Directives {
             integer("key-load-delay", 0, INT_MIN, INT_MAX, HIDDEN),
             integer("loading-process-events-interval-bytes", 2 * MIB, 1024, INT_MAX, HIDDEN, NO_EFFECT),
             yesNo("stop-writes-on-bgsave-error", true),
-            yesNo("appendonly", false, DENY_LOADING),
+            yesNo("appendonly", false),
             checkedText("appendfilename", "appendonly.aof", Directives::badAppendFilename, IMMUTABLE),
             checkedText("appenddirname", "appendonlydir", Directives::badAppendDirname, IMMUTABLE),
             choice("appendfsync", "everysec", List.of("everysec", "always", "no")),
@@ -260,7 +260,7 @@ public final class Directives {
             yesNo("replica-serve-stale-data", true).alias("slave-serve-stale-data"),
             yesNo("replica-read-only", true).alias("slave-read-only"),
             yesNo("replica-ignore-maxmemory", true).alias("slave-ignore-maxmemory"),
-            yesNo("replica-lazy-flush", false, NO_EFFECT).alias("slave-lazy-flush"),
+            yesNo("replica-lazy-flush", false).alias("slave-lazy-flush"),
             yesNo("replica-announced", true),
             yesNo("replica-refuse-empty-master", false),
             checkedText(

@@ -244,7 +244,8 @@ class ServerConfigTest {
                 "ERR CONFIG SET failed (possibly related to argument 'PORT') - duplicate parameter",
                 config.set(List.of("port", "1", "PORT", "2"), true, false));
         assertEquals(
-                "LOADING Redis is loading the dataset in memory", config.set(List.of("appendonly", "yes"), true, true));
+                "LOADING Redis is loading the dataset in memory",
+                config.set(List.of("repl-diskless-load", "swapdb"), true, true));
         assertEquals("ERR syntax error", config.set(List.of("port"), true, false));
         assertNull(config.set(List.of("save", ""), true, false));
         assertEquals("", config.show("save"));

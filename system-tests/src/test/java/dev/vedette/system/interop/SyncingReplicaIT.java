@@ -20,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A replica during a full sync: the replies to clients in each phase, and the data that remains after each kind of
@@ -316,6 +318,89 @@ class SyncingReplicaIT {
         replica.awaitLog("MASTER <-> REPLICA sync: Swapping active DB with loaded DB");
         checkInfo(replica, "rdb_changes_since_last_save:1", "rdb_last_load_keys_loaded:" + KEYS);
         assertFalse(replica.log().contains("MASTER <-> REPLICA sync: Flushing old data"));
+    }
+
+    /** The AOF starts with the master's dataset. Redis 7.0 refuses the directive during a load. */
+    @ParameterizedTest
+    @ValueSource(strings = {"disabled", "swapdb"})
+    void appendonlyCanBeTurnedOnDuringTheLoad(String disklessLoad) throws Exception {
+        Node master = master();
+        Node replica = replica(Maker.VEDETTE, "repl-diskless-load " + disklessLoad);
+        changeAppendOnlyWhileLoading(replica, master, "yes");
+        replica.awaitInfo("persistence", "aof_rewrite_scheduled", "0");
+        replica.awaitInfo("persistence", "aof_rewrite_in_progress", "0");
+        checkInfo(replica, "aof_enabled:1", "aof_rewrites:1");
+        followNobody(replica);
+        set(replica, "key-load-delay", "0");
+        check(replica, new String[][] {
+            {"SET later 1", "OK"}, {"DEBUG LOADAOF", "OK"}, {"DBSIZE", Integer.toString(KEYS + 1)}, {"EXISTS own", "0"}
+        });
+    }
+
+    @Test
+    void appendonlyCanBeTurnedOffDuringTheLoad() throws Exception {
+        Node replica = replica(Maker.VEDETTE, "appendonly yes");
+        String rewrites = replica.info("persistence", "aof_rewrites");
+        changeAppendOnlyWhileLoading(replica, master(), "no");
+        checkInfo(replica, "aof_enabled:0", "aof_rewrite_scheduled:0", "aof_rewrites:" + rewrites);
+        check(replica, new String[][] {{"DBSIZE", Integer.toString(KEYS)}});
+    }
+
+    @Test
+    void appendonlyIsRefusedWhileTheServerLoadsItsOwnFiles() throws Exception {
+        Node master = master();
+        Node replica = replica(Maker.VEDETTE);
+        replica.follow(master);
+        replica.awaitSynced(master);
+        set(replica, "key-load-delay", SLOW);
+        try (TestClient reloading = replica.connect()) {
+            reloading.send("DEBUG", "RELOAD");
+            replica.awaitInfo("persistence", "loading", "1");
+            check(replica, new String[][] {{"CONFIG SET timeout 0 APPENDONLY yes", LOADING}});
+            set(replica, "key-load-delay", "0");
+            assertEquals("OK", reloading.read().text());
+        }
+        checkInfo(replica, "aof_enabled:0");
+    }
+
+    /** Returns once the replica has synced. */
+    private static void changeAppendOnlyWhileLoading(Node replica, Node master, String value) throws Exception {
+        set(replica, "key-load-delay", SLOW);
+        replica.follow(master);
+        replica.awaitInfo("persistence", "loading", "1");
+        check(replica, new String[][] {{"CONFIG SET appendonly " + value, "OK"}});
+        checkInfo(replica, "loading:1");
+        set(replica, "key-load-delay", "0");
+        replica.awaitSynced(master);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"replica-lazy-flush no, 0", "replica-lazy-flush yes, 1", "repl-diskless-load swapdb, 1"})
+    void replacedKeysCountAsLazilyFreed(String directive, int expected) throws Exception {
+        Node master = servers.start(Maker.VEDETTE);
+        Node replica = replica(Maker.VEDETTE, directive);
+        replica.follow(master);
+        replica.awaitSynced(master);
+        checkInfo(replica, "lazyfreed_objects:" + expected);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aKilledMasterLinkIsDownForTheNextCommand(Maker maker) throws Exception {
+        Node master = servers.start(Maker.VEDETTE);
+        Node replica = servers.start(maker);
+        replica.follow(master);
+        replica.awaitSynced(master);
+        try (TestClient client = replica.connect()) {
+            client.text("MULTI");
+            client.text("CLIENT", "KILL", "TYPE", "master");
+            client.text("CLIENT", "LIST", "TYPE", "master");
+            client.text("INFO", "replication");
+            String replies = String.valueOf(client.call("EXEC"));
+            assertFalse(replies.contains("flags=M"), replies);
+            assertTrue(replies.contains("master_link_status:down"), replies);
+        }
+        replica.awaitSynced(master);
     }
 
     /** Redis rejects its master's commands during the reload, and so diverges. */

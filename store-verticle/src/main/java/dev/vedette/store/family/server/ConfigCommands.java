@@ -8,6 +8,7 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
 import dev.vedette.store.command.Call;
@@ -130,6 +131,10 @@ public final class ConfigCommands {
             call.fail("ERR syntax error");
             return;
         }
+        if (dataset.persistence.loading && !dataset.persistence.loadingFromMaster && setsAppendOnly(call)) {
+            call.fail(Errors.LOADING); // the directive selects the files that are being loaded
+            return;
+        }
         String refusal = instance.config.set(words(call), call.session().isLocal(), dataset.persistence.isLoading());
         if (refusal != null) {
             call.fail(refusal);
@@ -138,6 +143,15 @@ public final class ConfigCommands {
         } else {
             replyWhenListening(call);
         }
+    }
+
+    private static boolean setsAppendOnly(Call call) {
+        for (int i = 2; i < call.argc(); i += 2) {
+            if (call.args().is(i, "appendonly")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Delays the reply until the new address is bound, because the client may connect to it immediately. */

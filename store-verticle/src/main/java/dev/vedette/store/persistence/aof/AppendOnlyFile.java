@@ -253,7 +253,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
             log.log(
                     WARNING,
                     "AOF was enabled during a transaction. An AOF background was scheduled to start when possible.");
-        } else if (!persistence.loading) {
+        } else if (!persistence.isLoading()) {
             rewriter.startSoon();
         }
     }

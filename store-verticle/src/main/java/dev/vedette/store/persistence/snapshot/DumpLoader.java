@@ -105,6 +105,8 @@ public final class DumpLoader {
     private @Nullable EarlyLoad early;
     /** Why this master's last RDB was refused, with numbers masked; empty if it was not. */
     private String refusal = "";
+    /** The value of key-load-delay, which also applies to a load in progress. Read by the worker thread. */
+    private volatile int keyDelayMicros;
 
     public DumpLoader(
             ServerConfig config, PersistenceState state, SnapshotEnvironment environment, FunctionCheck functions) {
@@ -112,6 +114,13 @@ public final class DumpLoader {
         this.state = state;
         this.environment = environment;
         this.functions = functions;
+        this.keyDelayMicros = config.getInt("key-load-delay");
+        config.onChange(
+                changed -> {
+                    keyDelayMicros = changed.getInt("key-load-delay");
+                    return null;
+                },
+                "key-load-delay");
     }
 
     /** Makes clients get LOADING errors from now on, before the load itself starts. */
@@ -157,7 +166,7 @@ public final class DumpLoader {
         dropAhead();
         if (!build) {
             early = new Replacement(file).start(arriving);
-        } else if (config.getInt("key-load-delay") == 0) { // tests delay a load in order to observe it
+        } else if (keyDelayMicros == 0) { // tests delay a load in order to observe it
             StreamingLoad started = new StreamingLoad(file, arriving);
             early = started;
             environment.workers().execute(started.loading);
@@ -234,6 +243,7 @@ public final class DumpLoader {
         state.loadUsedMemoryBytes = 0;
         state.lastLoadKeysExpired = 0;
         state.lastLoadKeysLoaded = 0;
+        state.loadingFromMaster = loading.purpose.comesFromMaster();
         if (loading.purpose == Purpose.FULL_SYNC_ASIDE) {
             state.asyncLoading = true;
         } else {
@@ -434,7 +444,6 @@ public final class DumpLoader {
         private final boolean checked;
         private final DumpReading reading;
         private final KeyspaceBuilder builder;
-        private final int keyDelayMicros = config.getInt("key-load-delay");
         private final long beganNanos = System.nanoTime();
         private long keysDelayed;
         private long bytesRead;
@@ -532,13 +541,14 @@ public final class DumpLoader {
 
         /** A separate, frequently called method, so that the JIT compiles it before the first large load. */
         private boolean readEntries(RdbReader reader) throws IOException {
+            int delayMicros = keyDelayMicros;
             for (int i = 0; i < ENTRIES_PER_CALL; i++) {
                 if (reading.isCancelled() || !reader.next(builder)) {
                     return false;
                 }
-                if (keyDelayMicros != 0 && builder.keys() != keysDelayed) {
+                if (delayMicros != 0 && builder.keys() != keysDelayed) {
                     keysDelayed = builder.keys();
-                    delay(keysDelayed);
+                    delay(keysDelayed, delayMicros);
                 }
             }
             return true;
@@ -549,15 +559,15 @@ public final class DumpLoader {
             builder.settle();
         }
 
-        private void delay(long keys) {
+        private void delay(long keys, int delayMicros) {
             try {
-                if (keyDelayMicros > 0) {
-                    long left = keyDelayMicros;
-                    while (left > 0 && !reading.isCancelled()) {
+                if (delayMicros > 0) {
+                    long left = delayMicros;
+                    while (left > 0 && keyDelayMicros != 0 && !reading.isCancelled()) {
                         TimeUnit.MICROSECONDS.sleep(Math.min(left, DELAY_STEP_MICROS));
                         left -= DELAY_STEP_MICROS;
                     }
-                } else if (keys % -(long) keyDelayMicros == 0) {
+                } else if (keys % -(long) delayMicros == 0) {
                     TimeUnit.MICROSECONDS.sleep(1);
                 }
             } catch (InterruptedException stopped) {
@@ -586,6 +596,7 @@ public final class DumpLoader {
             if (published) {
                 state.loading = false;
                 state.asyncLoading = false;
+                state.loadingFromMaster = false;
             }
             if (outcome instanceof Outcome.Loaded(LoadedDump dump)) {
                 state.lastLoadKeysLoaded = dump.keysLoaded();

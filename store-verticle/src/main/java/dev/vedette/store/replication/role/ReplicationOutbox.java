@@ -27,6 +27,7 @@ public final class ReplicationOutbox {
 
     private boolean ackWanted;
     private Runnable onRejected = () -> {};
+    private Consumer<NetSocket> onHangUp = socket -> {};
 
     /**
      * @param isAhead tests whether sending the stream up to an offset would put replicas ahead of this server's AOF
@@ -137,6 +138,12 @@ public final class ReplicationOutbox {
         } else {
             replication.masterSocket = null;
             ReplicaSocket.hangUp(socket); // close now, in case the next command blocks this server
+            onHangUp.accept(socket);
         }
+    }
+
+    /** Sets the action that receives the socket that {@link #dropMasterLink} has closed. */
+    void onHangUp(Consumer<NetSocket> action) {
+        onHangUp = action;
     }
 }

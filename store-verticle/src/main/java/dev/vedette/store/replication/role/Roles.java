@@ -17,6 +17,7 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Switches this server between master and replica, and maintains its replication IDs.
@@ -54,6 +55,8 @@ public final class Roles {
     private final MasterFeed feed;
     private final Consumer<Boolean> onRole;
     private Runnable cancelLoad = () -> {};
+    /** The last master link known to be closed. Reports that were sent before it closed may still arrive. */
+    private @Nullable NetSocket closedSocket;
 
     /**
      * The server starts as a master without replicas.
@@ -80,6 +83,7 @@ public final class Roles {
         this.pauseGuard = pauseGuard;
         this.feed = feed;
         this.onRole = onRole;
+        outbox.onHangUp(this::linkClosed);
     }
 
     private ReplicationState replication() {
@@ -268,9 +272,16 @@ public final class Roles {
      * Detects a closed master link before the replication verticle reports it. Call before showing the link's state.
      */
     public void checkMasterLink() {
+        NetSocket socket = replication().masterSocket;
+        if (socket != null && !ReplicaSocket.isOpen(socket)) {
+            linkClosed(socket);
+        }
+    }
+
+    private void linkClosed(NetSocket socket) {
         ReplicationState state = replication();
-        NetSocket socket = state.masterSocket;
-        if (socket != null && state.link == ToStore.LinkState.CONNECTED && !ReplicaSocket.isOpen(socket)) {
+        if (state.link == ToStore.LinkState.CONNECTED) {
+            closedSocket = socket;
             masterLink(new ToStore.MasterLink(state.term(), ToStore.LinkState.CONNECT, state.lastIoMillis, 0, 0, null));
         }
     }
@@ -283,6 +294,9 @@ public final class Roles {
         }
         boolean wasUp = state.link == ToStore.LinkState.CONNECTED;
         boolean isUp = report.state() == ToStore.LinkState.CONNECTED;
+        if (isUp && closedSocket != null && closedSocket.equals(report.socket())) {
+            return;
+        }
         state.link = report.state();
         state.linkHistory.enter(report.state(), instance.clock.nowMillis());
         state.lastIoMillis = report.lastIoMillis();

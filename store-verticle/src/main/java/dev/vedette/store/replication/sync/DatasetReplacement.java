@@ -15,6 +15,7 @@ import dev.vedette.store.persistence.snapshot.Saving;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.rdb.RdbSource;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ public final class DatasetReplacement {
 
     private final Instance instance;
     private final Dataset dataset;
+    private final ServerStats stats;
     private final Scripts scripts;
     private final Roles roles;
     private final MasterConnection master;
@@ -65,6 +67,7 @@ public final class DatasetReplacement {
     public DatasetReplacement(
             Instance instance,
             Dataset dataset,
+            ServerStats stats,
             Scripts scripts,
             Roles roles,
             MasterConnection master,
@@ -76,6 +79,7 @@ public final class DatasetReplacement {
         this.control = control;
         this.instance = instance;
         this.dataset = dataset;
+        this.stats = stats;
         this.scripts = scripts;
         this.roles = roles;
         this.master = master;
@@ -174,6 +178,9 @@ public final class DatasetReplacement {
         if (dataset.keyspace.size() > 0) {
             log("MASTER <-> REPLICA sync: Flushing old data");
             log(LOADING);
+            if (instance.config.getBool("replica-lazy-flush")) {
+                stats.lazyFreedObjects += dataset.keyspace.size();
+            }
             dataset.deleteAllKeys();
             roles.emptied();
             garbage.run();
@@ -217,6 +224,7 @@ public final class DatasetReplacement {
         replaceCopy();
         stopSaving();
         appendOnly.suspend();
+        stats.lazyFreedObjects += dataset.keyspace.size(); // Redis always frees a swapped-out dataset lazily
         loader.adopt(dump, dataset.keyspace);
         for (int i = 0; i < dataset.keyspace.databaseCount(); i++) {
             dataset.keyChanges.reloaded(dataset.keyspace.database(i));

@@ -57,6 +57,8 @@ public final class PersistenceState {
     public boolean loading;
     /** True while a new dataset is loaded and the old one is still served. */
     public boolean asyncLoading;
+    /** True while the current load is that of a full sync. */
+    public boolean loadingFromMaster;
     /** Wall-clock start time of the current load. */
     public long loadStartMillis;
     /** Size of the data being loaded, or 0 if it is unknown. */

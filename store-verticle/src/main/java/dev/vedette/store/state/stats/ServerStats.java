@@ -16,7 +16,7 @@ public final class ServerStats {
     public long evictedScripts;
     /**
      * The objects that Redis would have freed lazily: large values removed by UNLINK or under a lazyfree directive, and
-     * keys of asynchronously flushed databases.
+     * keys of databases that were flushed asynchronously, by a command or by a full sync.
      */
     public long lazyFreedObjects;
 

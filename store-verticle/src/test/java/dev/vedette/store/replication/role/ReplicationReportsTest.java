@@ -83,7 +83,7 @@ class ReplicationReportsTest {
         server.store.dataset.persistence.asyncLoading = true;
         assertEquals(Reply.Bulk.of("v"), client.command("GET", "k"));
         assertEquals(LOADING, client.command("REPLICAOF", "NO", "ONE"));
-        assertEquals(LOADING, client.command("CONFIG", "SET", "appendonly", "no"));
+        assertEquals(LOADING, client.command("CONFIG", "SET", "repl-diskless-load", "swapdb"));
         assertEquals(LOADING, client.command("BGREWRITEAOF"));
         client.command("MULTI");
         assertEquals(LOADING, client.command("REPLICAOF", "NO", "ONE"));
