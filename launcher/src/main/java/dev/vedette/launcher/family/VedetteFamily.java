@@ -33,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,7 @@ public final class VedetteFamily implements Family {
     private static final class Running {
         final Supplier<Future<Void>> shutdown;
         volatile @Nullable String end;
+        volatile boolean stopping;
 
         Running(Supplier<Future<Void>> shutdown) {
             this.shutdown = shutdown;
@@ -169,7 +171,7 @@ public final class VedetteFamily implements Family {
         ServerNode server = ServerNode.of(vertx, config, nodeLog, status -> ended(node, status, vertx));
         Running running = new Running(() -> thenClose(server.shutdown(""), vertx));
         server.start()
-                .onSuccess(serves -> member.future().onSuccess(server::joined))
+                .onSuccess(serves -> whenJoined(running, server::joined))
                 .onFailure(cause -> running.end = failed(node, cause));
         return running;
     }
@@ -187,9 +189,18 @@ public final class VedetteFamily implements Family {
                 new SentinelNode(vertx, config, node.config(), nodeLog, status -> ended(node, status, vertx));
         Running running = new Running(() -> thenClose(sentinel.shutdown(), vertx));
         sentinel.start()
-                .onSuccess(watches -> member.future().onSuccess(sentinel::joined))
+                .onSuccess(watches -> whenJoined(running, sentinel::joined))
                 .onFailure(cause -> running.end = failed(node, cause));
         return running;
+    }
+
+    /** Passes the Hazelcast member to a node, unless the node has stopped by the time that the member has joined. */
+    private void whenJoined(Running running, Consumer<ClusterMember> use) {
+        member.future().onSuccess(joined -> {
+            if (!running.stopping && running.end == null) {
+                use.accept(joined);
+            }
+        });
     }
 
     /** Closes Vert.x after the shutdown. {@code eventually} would deliver its result on the closed event loop. */
@@ -205,7 +216,7 @@ public final class VedetteFamily implements Family {
         Promise<Supplier<Future<Void>>> undeploy = Promise.promise();
         Running running = new Running(() ->
                 undeploy.future().isComplete() ? undeploy.future().result().get() : Future.succeededFuture());
-        member.future().onSuccess(joined -> {
+        whenJoined(running, joined -> {
             Vertx vertx = joined.vertx();
             vertx.deployVerticle(new ConsoleVerticle(new ConsoleOptions().withPort(node.port()), nodeLog))
                     .onSuccess(id -> undeploy.complete(() -> vertx.undeploy(id)))
@@ -276,6 +287,7 @@ public final class VedetteFamily implements Family {
         if (running == null || running.end != null) {
             return Future.succeededFuture();
         }
+        running.stopping = true;
         return running.shutdown.get();
     }
 
