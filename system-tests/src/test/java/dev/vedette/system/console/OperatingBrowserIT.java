@@ -714,8 +714,8 @@ class OperatingBrowserIT {
     void aReplicaIsAdded(@TempDir Path home) throws Exception {
         try (Node newcomer = Node.server(Maker.REDIS, home)) {
             ask(newcomer.port(), "SET", "old", "data");
-            // Redis 7.0 cannot replicate a dataset with field TTLs.
-            ask(master, "DEL", "login");
+            // Redis 7.0 cannot replicate a dataset with field TTLs or module types.
+            ask(master, "DEL", "login", "order:1", "sketch:bf", "sketch:cf", "sketch:cms", "sketch:td", "sketch:top");
             browser.type("#new-replica", id(newcomer.port()), Keys.ENTER);
             browser.awaitText("#checks", "will be lost: 1");
             browser.awaitText("#checks", "only Vedette replicas join the in-sync set");
