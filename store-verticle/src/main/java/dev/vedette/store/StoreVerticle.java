@@ -20,7 +20,6 @@ import dev.vedette.store.connection.ServerConnections;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.store.platform.heap.CompactionPolicy;
-import dev.vedette.store.platform.thread.Doorbell;
 import dev.vedette.store.platform.thread.NestedIteration;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.store.replication.sync.ReplicationInbox;
@@ -33,7 +32,6 @@ import dev.vedette.topology.local.ToVoter;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
@@ -48,7 +46,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -77,9 +74,6 @@ public final class StoreVerticle extends VerticleBase {
     private @Nullable CurrentEncryption encryption;
     private @Nullable MessageConsumer<ToStore> consumer;
     private @Nullable Promise<Void> shutdownAsked;
-    private boolean takingChanges;
-    private final Runnable takeChanges = this::takeChanges;
-    private final Handler<Void> endBatch = turn -> endBatch();
 
     /**
      * @param node the event-bus addresses of this node
@@ -115,7 +109,9 @@ public final class StoreVerticle extends VerticleBase {
         try {
             encrypting = CurrentEncryption.of(context, config, log);
             encryption = encrypting;
-            made = new StoreServer(config, facts, new Environment(), log);
+            Environment environment = new Environment();
+            made = new StoreServer(config, facts, environment, log);
+            environment.batches.connect(made.dataset.gate.groupCommit, made.replicasFirst::endIteration);
         } catch (FatalConfigException e) {
             return Future.failedFuture(e);
         }
@@ -171,6 +167,7 @@ public final class StoreVerticle extends VerticleBase {
     private final class Environment implements ServerEnvironment {
 
         private final String replication = node.replication();
+        private final BatchScheduler batches = new BatchScheduler((ContextInternal) context);
 
         @Override
         public String locale() {
@@ -198,13 +195,9 @@ public final class StoreVerticle extends VerticleBase {
             Thread.ofPlatform().daemon().name("vedette-dump").start(task);
         }
 
-        /** Schedules the changes of this event-loop iteration to be sent as one batch. */
         @Override
         public void changed() {
-            if (!takingChanges) {
-                takingChanges = true;
-                context.runOnContext(endBatch);
-            }
+            batches.open();
         }
 
         @Override
@@ -273,26 +266,6 @@ public final class StoreVerticle extends VerticleBase {
                 asked.tryFail("errors trying to shut down the server, check the logs for more information");
             }
         }
-    }
-
-    /**
-     * Takes the changes now, or after the delay of a group commit and one more poll of the sockets. The thread parks during
-     * the delay of at most 0.5 ms. With a timer, every request would wake it, which costs more than the command itself.
-     */
-    private void endBatch() {
-        long delayNanos = server().dataset.gate.groupCommit.delayNanos(System.nanoTime());
-        if (delayNanos == 0) {
-            takeChanges();
-        } else {
-            ContextInternal loop = (ContextInternal) context;
-            LockSupport.parkNanos(delayNanos);
-            Doorbell.runNextIteration(loop.nettyEventLoop(), () -> loop.dispatch(takeChanges));
-        }
-    }
-
-    private void takeChanges() {
-        takingChanges = false;
-        server().replicasFirst.endIteration();
     }
 
     @Override

@@ -143,8 +143,7 @@ public final class HeldReplies {
         }
         if (!batches.isEmpty() && !registered) {
             registered = true;
-            gate.hold(this);
-            gate.groupCommit.held(pace, System.nanoTime());
+            gate.hold(this, pace);
         }
         return false;
     }

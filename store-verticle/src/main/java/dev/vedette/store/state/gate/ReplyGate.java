@@ -126,8 +126,9 @@ public final class ReplyGate {
         return (int) outputs.stream().filter(output -> !output.isEmpty()).count();
     }
 
-    void hold(HeldReplies output) {
+    void hold(HeldReplies output, GroupCommit.Client pace) {
         outputs.add(output);
+        groupCommit.held(pace, outputs.size(), System.nanoTime());
     }
 
     /** Runs a blocked command's check after each {@link #acknowledged}, until {@link #unblock}. */
