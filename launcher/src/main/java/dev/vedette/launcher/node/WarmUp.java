@@ -61,6 +61,7 @@ final class WarmUp {
     private static final int PIPELINE = 16;
     private static final int POOL_SIZE = 16;
     private static final int POOL_ROUNDS = 30;
+    private static final int SCRIPT_PIPELINES = 24;
     private static final long TIMEOUT_SECONDS = 20;
     private static final int TIMEOUT_MILLIS = (int) TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS);
     private static final long POLL_MILLIS = 5;
@@ -207,6 +208,7 @@ final class WarmUp {
                     }
                 });
                 throttled(ofReplica::play);
+                throttled(() -> runScripts(master));
                 int from = rows.size() * round / ROUNDS;
                 int end = rows.size() * (round + 1) / ROUNDS;
                 throttled(() -> {
@@ -266,6 +268,14 @@ final class WarmUp {
             master.askAll(() -> set(random.nextInt(KEYS)));
             replica.askAll(this::get);
             master.askAll(this::get);
+        }
+    }
+
+    private static void runScripts(ClientPool master) throws IOException {
+        List<String> calls = ScriptRequests.pipeline(
+                String.valueOf(master.ask(ScriptRequests.LOAD).text()));
+        for (int i = 0; i < SCRIPT_PIPELINES; i++) {
+            master.ask(calls);
         }
     }
 

@@ -61,7 +61,7 @@ final class LuaReplies {
         return c == '\r' || c == '\n';
     }
 
-    /** Pushes the single reply in the buffer. */
+    /** Pushes the single reply in the buffer. Needs 4 free stack slots; a function that a script has called starts with 20. */
     static void push(long thread, byte[] resp, int length) {
         new Reader(thread, resp, length).value();
     }
@@ -80,9 +80,6 @@ final class LuaReplies {
         }
 
         void value() {
-            if (!Lua.checkStack(thread, 6)) {
-                throw new IllegalStateException("the reply does not fit on the Lua stack");
-            }
             char type = (char) resp[at++];
             switch (type) {
                 case '+' -> tagged(STATUS);
@@ -107,6 +104,14 @@ final class LuaReplies {
                 case '|' -> attribute();
                 default -> throw new IllegalStateException("unknown RESP type: " + type);
             }
+        }
+
+        /** Reads the size of an aggregate, and reserves stack space for its tables, one key and one value. */
+        private int aggregateSize() {
+            if (!Lua.checkStack(thread, 8)) {
+                throw new IllegalStateException("the reply does not fit on the Lua stack");
+            }
+            return (int) number();
         }
 
         private int lineEnd() {
@@ -159,7 +164,7 @@ final class LuaReplies {
         }
 
         private void array() {
-            int count = (int) number();
+            int count = aggregateSize();
             if (count < 0) {
                 Lua.push(thread, false);
                 return;
@@ -184,7 +189,7 @@ final class LuaReplies {
         }
 
         private void map() {
-            int pairs = (int) number();
+            int pairs = aggregateSize();
             Lua.createTable(thread, 0, 1);
             Lua.createTable(thread, 0, pairs);
             for (int i = 0; i < pairs; i++) {
@@ -196,7 +201,7 @@ final class LuaReplies {
         }
 
         private void set() {
-            int count = (int) number();
+            int count = aggregateSize();
             Lua.createTable(thread, 0, 1);
             Lua.createTable(thread, 0, count);
             for (int i = 0; i < count; i++) {
@@ -218,7 +223,7 @@ final class LuaReplies {
 
         /** Skips an attribute and pushes the reply that follows it. */
         private void attribute() {
-            int pairs = (int) number();
+            int pairs = aggregateSize();
             for (int i = 0; i < 2 * pairs; i++) {
                 value();
                 Lua.setTop(thread, -2);

@@ -228,6 +228,7 @@ final class MessagePackLibrary {
         Unpacker unpacker = new Unpacker(state, thread, data, (int) offset);
         int count = 0;
         while (unpacker.at < data.length && (all || count < limit)) {
+            checkStack(thread);
             unpacker.value();
             count++;
         }
@@ -274,9 +275,8 @@ final class MessagePackLibrary {
             return unsigned(bytes) << unused >> unused;
         }
 
-        /** Reads one value and pushes it. */
+        /** Reads one value and pushes it. Needs one free stack slot. */
         void value() throws LuaError {
-            checkStack(thread);
             state.countWork(1);
             int type = (int) unsigned(1);
             switch (type) {
@@ -322,6 +322,7 @@ final class MessagePackLibrary {
 
         private void array(long length) throws LuaError {
             TraversalBudget.checkDepth(++depth);
+            checkStack(thread);
             Lua.createTable(thread, 0, 0);
             for (int i = 1; i <= length; i++) {
                 value();
@@ -332,6 +333,7 @@ final class MessagePackLibrary {
 
         private void map(long pairs) throws LuaError {
             TraversalBudget.checkDepth(++depth);
+            checkStack(thread);
             Lua.createTable(thread, 0, 0);
             for (long i = 0; i < pairs; i++) {
                 value();

@@ -1,16 +1,12 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.commands.Args;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.platform.lua.Lua;
 import dev.vedette.store.platform.lua.LuaBuffer;
 import dev.vedette.store.platform.lua.LuaError;
 import dev.vedette.store.platform.lua.LuaState;
-import dev.vedette.store.state.session.Doubles;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 
 /** The {@code redis} library, and the replacements for {@code math.random} and {@code math.randomseed}. */
 final class RedisLibrary {
@@ -23,12 +19,14 @@ final class RedisLibrary {
     private final Scripting scripting;
     private final LuaState state;
     private final long main;
+    private final CommandArguments arguments;
     private final RandomNumbers random = new RandomNumbers();
 
     RedisLibrary(Scripting scripting, LuaState state) {
         this.scripting = scripting;
         this.state = state;
         this.main = state.main();
+        this.arguments = new CommandArguments(state);
     }
 
     private void define(String name, int value) {
@@ -124,15 +122,17 @@ final class RedisLibrary {
 
     private int call(long thread, boolean raise) throws LuaError {
         ScriptRun run = run(thread, "redis.call/pcall");
-        Args args = new Args();
-        String error = arguments(thread, args);
-        Lua.setTop(thread, 0);
-        if (error != null) {
-            LuaReplies.pushOwnError(thread, LuaReplies.withCode(error));
-            return returned(raise);
+        try {
+            String error = arguments.read(thread);
+            if (error != null) {
+                LuaReplies.pushOwnError(thread, LuaReplies.withCode(error));
+                return returned(raise);
+            }
+            boolean failed = scripting.call(run, arguments.args, thread);
+            return returned(raise && failed);
+        } finally {
+            arguments.release();
         }
-        boolean failed = scripting.call(run, args, thread);
-        return returned(raise && failed);
     }
 
     private static int returned(boolean raise) throws LuaError {
@@ -142,42 +142,21 @@ final class RedisLibrary {
         return 1;
     }
 
-    /** Reads a command from the stack into {@code args}. Returns an error message, or null on success. */
-    private @Nullable String arguments(long thread, Args args) throws LuaError {
-        int count = Lua.top(thread);
-        long bytes = 0;
-        if (count == 0) {
-            return "Please specify at least one argument for this redis lib call";
-        }
-        for (int i = 1; i <= count; i++) {
-            byte[] argument = Lua.type(thread, i) == Lua.NUMBER
-                    ? Doubles.text(Lua.number(thread, i)).getBytes(StandardCharsets.ISO_8859_1)
-                    : Lua.bytes(thread, i);
-            if (argument == null) {
-                return "Lua redis lib command arguments must be strings or integers";
-            }
-            bytes += argument.length;
-            // A script can pass the same large string thousands of times.
-            if (bytes > state.maxBytes()) {
-                throw LuaError.outOfMemory();
-            }
-            args.add(argument);
-        }
-        return null;
-    }
-
     private int checkPermission(long thread) throws LuaError {
         run(thread, "redis.acl_check_cmd");
-        Args args = new Args();
-        String error = arguments(thread, args);
-        if (error != null) {
-            throw error(thread, error);
+        try {
+            String error = arguments.read(thread);
+            if (error != null) {
+                throw error(thread, error);
+            }
+            Command command = scripting.find(arguments.args);
+            if (command == null) {
+                throw error(thread, "Invalid command passed to redis.acl_check_cmd()");
+            }
+            return result(thread, scripting.permits(command, arguments.args));
+        } finally {
+            arguments.release();
         }
-        Command command = scripting.find(args);
-        if (command == null) {
-            throw error(thread, "Invalid command passed to redis.acl_check_cmd()");
-        }
-        return result(thread, scripting.permits(command, args));
     }
 
     // ------------------------------------------------------------------ settings and logging

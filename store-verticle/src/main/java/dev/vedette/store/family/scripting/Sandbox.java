@@ -35,6 +35,8 @@ final class Sandbox {
     private final LuaState state;
     private final int variables;
     private final int switchLoading;
+    private final int keysName;
+    private final int argvName;
     private int runs;
 
     /**
@@ -64,6 +66,10 @@ final class Sandbox {
         switchLoading = Lua.ref(main);
         variables = Lua.ref(main);
         state.setGlobals();
+        Lua.push(main, "KEYS");
+        keysName = Lua.ref(main);
+        Lua.push(main, "ARGV");
+        argvName = Lua.ref(main);
         state.collectAllGarbage();
     }
 
@@ -111,10 +117,12 @@ final class Sandbox {
     Outcome runScript(ScriptRun run, Args args, int firstKey, int keys) {
         long thread = state.prepare();
         Lua.pushRef(thread, variables);
+        Lua.pushRef(thread, keysName);
         array(thread, args, firstKey, firstKey + keys);
-        Lua.setField(thread, -2, "KEYS");
+        Lua.rawSet(thread, -3);
+        Lua.pushRef(thread, argvName);
         array(thread, args, firstKey + keys, args.count());
-        Lua.setField(thread, -2, "ARGV");
+        Lua.rawSet(thread, -3);
         Lua.setTop(thread, 0);
         Lua.pushRef(thread, run.script.key());
         return state.run(0, run);

@@ -126,6 +126,10 @@ public final class Lua {
             LuaLibrary.function("lua_getinfo", FunctionDescriptor.of(INT, LONG, LONG, LONG));
     private static final MethodHandle TOLSTRING =
             LuaLibrary.function("lua_tolstring", FunctionDescriptor.of(LONG, LONG, INT, LONG));
+    /** Only for strings, which need no conversion and therefore no allocation. */
+    private static final MethodHandle STRING_ADDRESS =
+            LuaLibrary.critical("lua_tolstring", FunctionDescriptor.of(LONG, LONG, INT, LONG));
+
     private static final MethodHandle PUSHLSTRING =
             LuaLibrary.function("lua_pushlstring", FunctionDescriptor.ofVoid(LONG, LONG, LONG));
     private static final MethodHandle LOAD =
@@ -236,6 +240,21 @@ public final class Lua {
         byte[] bytes = new byte[Math.toIntExact(length.get(ValueLayout.JAVA_LONG, 0))];
         MemorySegment.copy(MEMORY, ValueLayout.JAVA_BYTE, address, bytes, 0, bytes.length);
         return bytes;
+    }
+
+    /**
+     * Copies a value of type {@link #STRING} into an array, and returns its length. Returns -1, and copies nothing, if it does
+     * not fit.
+     */
+    public static int copyString(long thread, int index, byte[] array, int offset) {
+        MemorySegment lengthCell = SCRATCH.get().length;
+        long address = cStringAddress(thread, index, lengthCell.address());
+        long length = lengthCell.get(ValueLayout.JAVA_LONG, 0);
+        if (length > array.length - offset) {
+            return -1;
+        }
+        MemorySegment.copy(MEMORY, ValueLayout.JAVA_BYTE, address, array, offset, (int) length);
+        return (int) length;
     }
 
     /**
@@ -768,6 +787,14 @@ public final class Lua {
     private static long cToString(long thread, int index, long length) {
         try {
             return (long) TOLSTRING.invokeExact(thread, index, length);
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
+    }
+
+    private static long cStringAddress(long thread, int index, long length) {
+        try {
+            return (long) STRING_ADDRESS.invokeExact(thread, index, length);
         } catch (Throwable impossible) {
             throw unexpected(impossible);
         }

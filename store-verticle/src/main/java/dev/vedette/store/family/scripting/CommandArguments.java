@@ -1,0 +1,66 @@
+package dev.vedette.store.family.scripting;
+
+import dev.vedette.commands.Args;
+import dev.vedette.store.platform.lua.Lua;
+import dev.vedette.store.platform.lua.LuaError;
+import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.store.state.session.Doubles;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the command that a script passes to {@code redis.call}. Short strings are copied into one reused buffer. */
+final class CommandArguments {
+
+    private static final int BUFFER_BYTES = 8 * 1024;
+    /** An argument at offset 0 would own the buffer; see {@link Args}. */
+    private static final int FIRST_OFFSET = 1;
+
+    /** Valid from {@link #read} until {@link #release}. */
+    final Args args = new Args();
+
+    private final LuaState state;
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+
+    CommandArguments(LuaState state) {
+        this.state = state;
+    }
+
+    /** Reads all values on the stack. Returns an error message, or null on success. */
+    @Nullable
+    String read(long thread) throws LuaError {
+        int count = Lua.top(thread);
+        if (count == 0) {
+            return "Please specify at least one argument for this redis lib call";
+        }
+        int used = FIRST_OFFSET;
+        long bytes = 0;
+        for (int i = 1; i <= count; i++) {
+            int type = Lua.type(thread, i);
+            if (type == Lua.NUMBER) {
+                args.add(Doubles.text(Lua.number(thread, i)).getBytes(StandardCharsets.ISO_8859_1));
+            } else if (type == Lua.STRING) {
+                int length = Lua.copyString(thread, i, buffer, used);
+                if (length < 0) {
+                    args.add(Arguments.string(thread, i));
+                } else {
+                    args.add(buffer, used, length);
+                    used += length;
+                }
+            } else {
+                return "Lua redis lib command arguments must be strings or integers";
+            }
+            bytes += args.length(i - 1);
+            // A script can pass the same large string thousands of times.
+            if (bytes > state.maxBytes()) {
+                throw LuaError.outOfMemory();
+            }
+        }
+        return null;
+    }
+
+    /** Drops the references to long arguments. Call after each {@link #read}, even a failed one. */
+    void release() {
+        args.clear();
+        args.forget();
+    }
+}
