@@ -89,6 +89,7 @@ public final class ReplicationVerticle extends VerticleBase {
                     follower.follow(follow);
                 }
             }
+            case ToReplication.PrepareFailover prepare -> follower.prepareFailover(prepare.targets());
             case ToReplication.Unfollow unfollow -> {
                 if (unfollow.term() >= term) {
                     term = unfollow.term();

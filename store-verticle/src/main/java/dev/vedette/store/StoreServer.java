@@ -55,6 +55,7 @@ import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.persistence.snapshot.Snapshots;
 import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.store.replication.control.ControlledStore;
+import dev.vedette.store.replication.role.FailoverPreparation;
 import dev.vedette.store.replication.role.PlannedFailover;
 import dev.vedette.store.replication.role.ProcessPauseGuard;
 import dev.vedette.store.replication.role.ReplicaLocalExpiry;
@@ -219,7 +220,8 @@ public final class StoreServer {
                 pauseGuard,
                 fromMaster,
                 environment::roleChanged);
-        PlannedFailover failover = new PlannedFailover(instance, dataset, clients.pauses, roles);
+        PlannedFailover failover =
+                new PlannedFailover(instance, dataset, clients.pauses, roles, new FailoverPreparation(clock, records));
         ReplicationReports replicationReports = new ReplicationReports(
                 instance.log, dataset, clients.registry, stats, dispatcher, records, roles, failover, pauseGuard);
         dataset.appendOnly.progress.onProgress(replicationReports::saved);

@@ -10,6 +10,8 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
+import io.vertx.core.net.HostAndPort;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ public final class Follower {
     private final NodeServices node;
     private final Consumer<Boolean> onLink;
     private final DataGuard guard;
+    private final PreparedLinks prepared;
     private final ReconnectBackoff backoff = new ReconnectBackoff();
     private ReplicationConfig config;
 
@@ -41,6 +44,7 @@ public final class Follower {
         this.config = config;
         this.onLink = onLink;
         this.guard = new DataGuard(node);
+        this.prepared = new PreparedLinks(node);
     }
 
     // ------------------------------------------------------------------ messages from the store
@@ -55,8 +59,14 @@ public final class Follower {
         connect();
     }
 
+    /** See {@link dev.vedette.bus.local.ToReplication.PrepareFailover}. */
+    public void prepareFailover(List<HostAndPort> targets) {
+        prepared.prepare(config, targets);
+    }
+
     /** Stops following, because the node is now a master. */
     public void unfollow() {
+        prepared.closeAll();
         giveUpLink();
         master = null;
         failoverWanted = false;
@@ -64,6 +74,7 @@ public final class Follower {
 
     /** Closes the link for shutdown, without logging a lost connection. */
     public void close() {
+        prepared.closeAll();
         endLink();
         master = null;
     }
@@ -188,7 +199,8 @@ public final class Follower {
             return;
         }
         NodeServices services = backoff.isRepeating() ? node.with(new QuietLog(node.log())) : node;
-        MasterLink next = new MasterLink(services, config, to, guard, new LinkOwner());
+        PreparedLink ready = to.failover() ? prepared.take(to.host(), to.port()) : null;
+        MasterLink next = new MasterLink(services, config, to, guard, new LinkOwner(), ready);
         link = next;
         next.connect();
     }

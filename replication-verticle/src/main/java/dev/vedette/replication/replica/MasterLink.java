@@ -95,14 +95,21 @@ final class MasterLink implements FullSync.Link {
 
     private long lastIoMillis;
 
-    MasterLink(NodeServices node, ReplicationConfig config, Follow to, DataGuard guard, Owner owner) {
+    /** @param prepared a ready connection to the master, or null to open one */
+    MasterLink(
+            NodeServices node,
+            ReplicationConfig config,
+            Follow to,
+            DataGuard guard,
+            Owner owner,
+            @Nullable PreparedLink prepared) {
         this.node = node;
         this.config = config;
         this.to = to;
         this.guard = guard;
         this.owner = owner;
-        this.handshake = new Handshake(config, to.fenced(), node.log());
-        this.socket = new MasterSocket(node.vertx());
+        this.handshake = prepared == null ? new Handshake(config, to.fenced(), node.log()) : prepared.handshake;
+        this.socket = prepared == null ? new MasterSocket(node.vertx()) : prepared.socket;
         this.stream = new MasterStream(node.store(), to.term());
         this.lastIoMillis = node.nowMillis();
     }
@@ -154,7 +161,13 @@ final class MasterLink implements FullSync.Link {
         stream.onDrained(this::resume);
         enter(LinkState.CONNECTING);
         node.log().log(INFO, "MASTER <-> REPLICA sync started");
-        socket.connect(config, to, new Connection());
+        if (socket.socket() == null) {
+            socket.connect(config, to.host(), to.port(), new Connection());
+        } else {
+            socket.redirect(new Connection());
+            enter(LinkState.HANDSHAKE);
+            askPosition();
+        }
     }
 
     private final class Connection implements MasterSocket.Listener {

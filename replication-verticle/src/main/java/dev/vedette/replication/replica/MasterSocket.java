@@ -2,7 +2,6 @@ package dev.vedette.replication.replica;
 
 import static dev.vedette.replication.node.NodeServices.reason;
 
-import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.net.HostNames;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.tls.Encryption;
@@ -11,6 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The TCP connection to a master. Pausing it applies TCP backpressure to the master. */
@@ -37,7 +37,7 @@ final class MasterSocket {
         this.vertx = vertx;
     }
 
-    void connect(ReplicationConfig config, Follow to, Listener listener) {
+    void connect(ReplicationConfig config, String host, int port, Listener listener) {
         NetClientOptions options = new NetClientOptions().setTcpKeepAlive(true).setConnectTimeout(Integer.MAX_VALUE);
         String from = config.bindSourceAddr();
         if (from != null) {
@@ -45,8 +45,8 @@ final class MasterSocket {
         }
         NetClient connecting = vertx.createNetClient(options);
         client = connecting;
-        HostNames.connect(connecting, to.host(), to.port())
-                .compose(opened -> Encryption.secure(config.encryption(), opened, to.host()))
+        HostNames.connect(connecting, host, port)
+                .compose(opened -> Encryption.secure(config.encryption(), opened, host))
                 .onComplete(connected -> {
                     if (closed) {
                         if (connected.succeeded()) {
@@ -60,6 +60,11 @@ final class MasterSocket {
                         listener.connected();
                     }
                 });
+    }
+
+    /** Passes the further events of an open connection to another listener. */
+    void redirect(Listener listener) {
+        listen(Objects.requireNonNull(socket, "not connected"), listener);
     }
 
     private void listen(NetSocket connected, Listener listener) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.replication.TestConfig;
 import dev.vedette.testkit.Eventually;
 import io.netty.buffer.ByteBuf;
@@ -39,8 +38,8 @@ class MasterSocketTest implements MasterSocket.Listener {
         try (ServerSocket master = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Context context = vertx.getOrCreateContext();
             MasterSocket socket = new MasterSocket(vertx);
-            Follow follow = new Follow(1, "127.0.0.1", master.getLocalPort(), false);
-            context.runOnContext(_ -> socket.connect(TestConfig.standard().build(), follow, this));
+            context.runOnContext(
+                    _ -> socket.connect(TestConfig.standard().build(), "127.0.0.1", master.getLocalPort(), this));
             assertTrue(connected.get(30, TimeUnit.SECONDS));
             Channel channel = assertInstanceOf(NetSocketInternal.class, socket.socket())
                     .channelHandlerContext()

@@ -10,6 +10,8 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -116,7 +118,8 @@ class HostileReplicasIT {
     @EnumSource
     void nonsenseInAcknowledgementsIsPassedOver(Maker maker) throws Exception {
         Node master = filled(maker);
-        try (FalseReplica replica = new FalseReplica(master, 1234);
+        try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                FalseReplica replica = new FalseReplica(master, listening.getLocalPort());
                 TestClient client = master.connect()) {
             replica.transfer();
             for (String offset : List.of("7", "-5", "abc", "1.5", "", "99999999999999999999", "6")) {
@@ -125,7 +128,8 @@ class HostileReplicasIT {
             Eventually.match(
                     "the replica is where it truly said",
                     () -> master.info("replication", "slave0"),
-                    told -> told.startsWith("ip=127.0.0.1,port=1234,state=online,offset=7,lag="));
+                    told -> told.startsWith(
+                            "ip=127.0.0.1,port=" + listening.getLocalPort() + ",state=online,offset=7,lag="));
             replica.say("REPLCONF", "ACK", Long.toString(Long.MAX_VALUE));
             client.text("SET", "key", "value");
             assertEquals("1", client.text("WAIT", "1", "60000"));

@@ -5,7 +5,9 @@ import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.rdb.ReplicaProfile;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.NetSocket;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +104,12 @@ public sealed interface ToReplication {
             this(term, host, port, failover, false, true);
         }
     }
+
+    /**
+     * Connects to the possible targets of a planned failover, and runs the handshake up to PSYNC. The next {@link Follow} with
+     * {@code failover} uses its target's connection if that is ready. Completion arrives as {@link ToStore.FailoverPrepared}.
+     */
+    record PrepareFailover(List<HostAndPort> targets) implements ToReplication {}
 
     /** Closes the master link. The node stays a replica, and has no master until the next {@link Follow}. */
     record Detach(long term) implements ToReplication {}

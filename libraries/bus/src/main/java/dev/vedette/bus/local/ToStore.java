@@ -249,6 +249,9 @@ public sealed interface ToStore {
      */
     record Traffic(long receivedBytes, long sentBytes) implements ToStore {}
 
+    /** Reports that each connection of a {@link ToReplication.PrepareFailover} is ready or has failed. */
+    record FailoverPrepared() implements ToStore {}
+
     /** Reports the other node's reply to {@code PSYNC ... FAILOVER}. */
     record FailoverAnswered(long term, boolean accepted, String answer) implements ToStore {}
 }

@@ -148,7 +148,7 @@ public final class ReplicationCommands {
                         .group(GROUP)
                         .arity(-1)
                         .flags(CommandFlag.ADMIN, NOSCRIPT, STALE)
-                        .runs(this::failover));
+                        .runs(new FailoverCommand(config, dataset, failover)::run));
     }
 
     // ------------------------------------------------------------------ roles
@@ -543,82 +543,5 @@ public final class ReplicationCommands {
             }
         }
         return null;
-    }
-
-    // ------------------------------------------------------------------ failover
-
-    private void failover(Call call) {
-        if (call.argc() == 2 && call.args().is(1, "abort")) {
-            if (!failover.isInProgress()) {
-                call.fail("ERR No failover in progress.");
-                return;
-            }
-            failover.abort("Failover manually aborted");
-            call.out().ok();
-            return;
-        }
-        String host = null;
-        int port = 0;
-        long timeoutMillis = 0;
-        boolean force = false;
-        for (int i = 1; i < call.argc(); i++) {
-            if (call.args().is(i, "timeout") && i + 1 < call.argc() && timeoutMillis == 0) {
-                timeoutMillis = call.integerArg(++i);
-                if (!call.failed() && timeoutMillis <= 0) {
-                    call.fail("ERR FAILOVER timeout must be greater than 0");
-                }
-            } else if (call.args().is(i, "to") && i + 2 < call.argc() && host == null) {
-                host = call.args().text(i + 1);
-                port = (int) call.integerArg(i + 2);
-                i += 2;
-            } else if (call.args().is(i, "force") && !force) {
-                force = true;
-            } else {
-                call.fail(Errors.SYNTAX);
-            }
-            if (call.failed()) {
-                return;
-            }
-        }
-        String refusal = refusal(host, port, timeoutMillis, force);
-        if (refusal != null) {
-            call.fail(refusal);
-            return;
-        }
-        call.out().ok();
-        failover.begin(host, port, timeoutMillis, force);
-    }
-
-    private @Nullable String refusal(@Nullable String host, int port, long timeoutMillis, boolean force) {
-        ReplicationState state = dataset.replication;
-        if (config.getBool("cluster-enabled")) {
-            return "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.";
-        }
-        if (failover.isInProgress()) {
-            return "ERR FAILOVER already in progress.";
-        }
-        if (state.isReplica()) {
-            return "ERR FAILOVER is not valid when server is a replica.";
-        }
-        if (state.replicas().isEmpty()) {
-            return "ERR FAILOVER requires connected replicas.";
-        }
-        if (force && (timeoutMillis == 0 || host == null)) {
-            return "ERR FAILOVER with force option requires both a timeout and target HOST and IP.";
-        }
-        if (host == null) {
-            return state.replicas().values().stream().anyMatch(failover::mayPromote)
-                    ? null
-                    : "ERR FAILOVER requires a replica in the in-sync set.";
-        }
-        for (ReplicaProgress replica : state.replicas().values()) {
-            if (PlannedFailover.isAt(replica, host, port)) {
-                if (replica.status() != ReplicaStatus.ONLINE) {
-                    return "ERR FAILOVER target replica is not online.";
-                }
-                return failover.mayPromote(replica) ? null : "ERR FAILOVER target replica is not in the in-sync set.";
-            }
-        }
-        return "ERR FAILOVER target HOST and PORT is not a replica.";
     }
 }

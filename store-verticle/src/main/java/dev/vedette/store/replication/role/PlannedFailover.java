@@ -56,6 +56,7 @@ public final class PlannedFailover {
     private final Dataset dataset;
     private final Pauses pauses;
     private final Roles roles;
+    private final FailoverPreparation preparation;
     private @Nullable Promoter promoter;
     private State state = State.NONE;
     private boolean proposed;
@@ -66,7 +67,9 @@ public final class PlannedFailover {
     private Timers.@Nullable Timer deadline;
     private Timers.@Nullable Timer asking;
 
-    public PlannedFailover(Instance instance, Dataset dataset, Pauses pauses, Roles roles) {
+    public PlannedFailover(
+            Instance instance, Dataset dataset, Pauses pauses, Roles roles, FailoverPreparation preparation) {
+        this.preparation = preparation;
         this.instance = instance;
         this.dataset = dataset;
         this.pauses = pauses;
@@ -102,6 +105,24 @@ public final class PlannedFailover {
     private void enter(State next) {
         state = next;
         dataset.replication.failoverState = next.word;
+    }
+
+    /**
+     * Connects to the target, or to all online replicas if {@code host} is null, and then runs {@code then}. Writes continue
+     * meanwhile. Of no use while the role comes from a map, because the target then does not receive PSYNC FAILOVER.
+     */
+    public void prepare(@Nullable String host, int port, Runnable then) {
+        preparation.begin(
+                dataset.replication.replicas().values().stream()
+                        .filter(replica -> replica.status() == ReplicaStatus.ONLINE && replica.port() > 0)
+                        .filter(replica -> host == null || isAt(replica, host, port))
+                        .toList(),
+                then);
+    }
+
+    /** Ends the wait of {@link #prepare}, if there is one. */
+    public void endPreparation() {
+        preparation.end();
     }
 
     /**

@@ -87,6 +87,7 @@ public final class ReplicationReports {
                 stats.netReplicationInputBytes += traffic.receivedBytes();
                 stats.netReplicationOutputBytes += traffic.sentBytes();
             }
+            case ToStore.FailoverPrepared prepared -> failover.endPreparation();
             case ToStore.FailoverAnswered answer -> {
                 if (answer.term() == state.term()) {
                     failover.answered(answer.accepted(), answer.answer());
