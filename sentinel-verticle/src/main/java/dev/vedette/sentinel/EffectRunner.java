@@ -95,6 +95,8 @@ final class EffectRunner {
                 // Deferred so that CONFIG REWRITE is sent after the INFO that checks the role change.
                 vertx.runOnContext(later -> nodeCommands.rewriteConfig(order.link()));
             }
+            case Effect.DisconnectClients order -> nodeCommands.disconnectClients(order.link());
+            case Effect.RewriteConfig order -> nodeCommands.rewriteConfig(order.link());
             case Effect.HandOver order ->
                 nodeCommands.handOver(
                         order.link(),

@@ -337,13 +337,15 @@ public sealed interface CompoundSyntax extends Syntax {
             return String.join(" ", shown);
         }
 
-        /** Formats with at most six decimals and no trailing zeros. */
+        /** Formats a number from 0 to 100 with at most six decimals, rounded half to even, and no trailing zeros. */
         private static String sixDecimals(double number) {
-            String text = new java.math.BigDecimal(number)
-                    .setScale(6, java.math.RoundingMode.HALF_EVEN)
-                    .stripTrailingZeros()
-                    .toPlainString();
-            return text;
+            // Not BigDecimal, whose class initializer would take about 50 ms of CPU in the CONFIG REWRITE of a
+            // failover.
+            long below = (long) (number * 1e6);
+            double aboveHalf = Math.fma(number, 1e6, -(below + 0.5)); // has the sign of the exact difference
+            long millionths = below + (aboveHalf == 0 ? below % 2 : aboveHalf > 0 ? 1 : 0);
+            String decimals = Long.toString(1_000_000 + millionths % 1_000_000).substring(1);
+            return (millionths / 1_000_000 + "." + decimals).replaceFirst("\\.?0*$", "");
         }
 
         @Override

@@ -16,7 +16,7 @@ import java.util.function.Function;
  * failed write, the queued effects are filtered through {@link FailedSaveFilter}.
  *
  * <p>Event reports and log lines bypass the queue. They do not affect votes, and clients that wait for +switch-master
- * should not wait for the disk.
+ * should not wait for the disk. So does {@link Effect.DisconnectClients}, which must not hit the clients that follow that event.
  */
 public final class EffectQueue {
 
@@ -52,7 +52,9 @@ public final class EffectQueue {
         }
         Batch batch = new Batch();
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Report || effect instanceof Effect.LogLine) {
+            if (effect instanceof Effect.Report
+                    || effect instanceof Effect.LogLine
+                    || effect instanceof Effect.DisconnectClients) {
                 perform.accept(effect);
             } else {
                 tasks.add(new Task(effect, batch));

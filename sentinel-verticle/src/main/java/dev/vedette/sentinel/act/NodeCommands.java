@@ -24,9 +24,14 @@ public final class NodeCommands {
     public void slaveOf(LinkId.ToNode link, @Nullable String host, int port) {
         send(link, "MULTI");
         send(link, "SLAVEOF", host == null ? "NO" : host, host == null ? "ONE" : String.valueOf(port));
+        disconnectClients(link);
+        send(link, "EXEC");
+    }
+
+    /** Disconnects a node's clients, so that they look up the master or a replica again. */
+    public void disconnectClients(LinkId.ToNode link) {
         send(link, "CLIENT", "KILL", "TYPE", "normal");
         send(link, "CLIENT", "KILL", "TYPE", "pubsub");
-        send(link, "EXEC");
     }
 
     /**

@@ -130,6 +130,15 @@ public sealed interface Effect {
     record SlaveOf(LinkId.ToNode link, @Nullable Address master) implements Effect {}
 
     /**
+     * Sends CLIENT KILL TYPE normal and CLIENT KILL TYPE pubsub. It depends on no saved state, and does not wait for {@link
+     * Persist}.
+     */
+    record DisconnectClients(LinkId.ToNode link) implements Effect {}
+
+    /** Sends CONFIG REWRITE. */
+    record RewriteConfig(LinkId.ToNode link) implements Effect {}
+
+    /**
      * Sends {@code FAILOVER TO replica TIMEOUT timeoutMs}. The master pauses writes, waits for the replica to catch up
      * and swaps roles with it. An error reply arrives as {@link Event.HandOverRefused}.
      */

@@ -229,6 +229,11 @@ final class FailoverSteps {
         if (t.state.simulatedFailures().contains(SimulatedFailure.CRASH_AFTER_PROMOTION)) {
             t.act(new Effect.Crash());
         }
+        boolean swapped = master.failover().handOver() == Failover.HandOver.ASKED;
+        if (swapped && StepContext.assignsRole(master, chosen.address())) {
+            // Its readers must look for another replica. After +switch-master, this would disconnect the writers too.
+            t.act(new Effect.DisconnectClients(master.linkTo(chosen.address())));
+        }
         master = master.with(master.failover().to(State.RECONF_SLAVES, t.now()));
         t.warn("+failover-state-reconf-slaves", master);
         if (master.sentinels().size() > 0) {
@@ -239,19 +244,19 @@ final class FailoverSteps {
         t.runReconfigScript(master, "leader", master.node().address(), chosen.address());
         t.act(new Effect.AnnounceSwitch(master.name(), epoch, t.state.myId(), chosen.address()));
         master = Probing.sendHelloToAll(t, master);
-        return master.failover().handOver() == Failover.HandOver.ASKED
-                ? persistSwappedRoles(t, master, chosen)
-                : master;
+        return swapped ? persistSwappedRoles(t, master, chosen) : master;
     }
 
     /**
-     * Sends SLAVEOF to both nodes after FAILOVER has swapped their roles. The roles do not change again, but the nodes
-     * rewrite their config files and disconnect their clients, which then look up the new master.
+     * Makes both nodes rewrite their config files after FAILOVER has swapped their roles. SLAVEOF does not change the old
+     * master's role again, but disconnects its clients, which then look up the new master.
      */
     private static Master persistSwappedRoles(StepContext t, Master before, Replica chosen) {
         Master master = before;
         t.slaveOf(master, master.node().address(), chosen.address());
-        t.slaveOf(master, chosen.address(), null);
+        if (StepContext.assignsRole(master, chosen.address())) {
+            t.act(new Effect.RewriteConfig(master.linkTo(chosen.address())));
+        }
         master = master.with(Probing.askInfo(t, master, master.node()));
         return master;
     }

@@ -49,10 +49,15 @@ final class StepContext {
 
     /** Points a node to {@code target}, or promotes it if that is null. Skips a node whose role comes from the map. */
     void slaveOf(Master master, Address node, @Nullable Address target) {
-        QuorumView view = master.quorum();
-        if (view == null || view.needsReplicaOf(node)) {
+        if (assignsRole(master, node)) {
             effects.add(new Effect.SlaveOf(master.linkTo(node), target));
         }
+    }
+
+    /** Returns false if the node's role comes from the map. */
+    static boolean assignsRole(Master master, Address node) {
+        QuorumView view = master.quorum();
+        return view == null || view.needsReplicaOf(node);
     }
 
     /** Marks the persistent state as changed, so that the step starts with {@link Effect.Persist}. */

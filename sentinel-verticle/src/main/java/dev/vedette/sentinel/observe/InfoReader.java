@@ -8,6 +8,7 @@ import dev.vedette.sentinel.decide.Persistence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the sentinel's inputs from INFO. Missing fields keep their defaults, and malformed numbers are read as 0. */
@@ -17,6 +18,7 @@ final class InfoReader implements InfoFields.Visitor {
     private static final int DEFAULT_PRIORITY = 100;
     private static final long MS_PER_SECOND = 1000;
     private static final String NO_HISTORY = "0".repeat(RUN_ID_LENGTH);
+    private static final Pattern DIGITS = Pattern.compile("\\d+");
 
     private @Nullable String runId;
     private Info.Role role = Info.Role.MASTER;
@@ -115,13 +117,19 @@ final class InfoReader implements InfoFields.Visitor {
             case "rdb_last_load_keys_loaded" -> loadedKeys = number(value);
             case "rdb_last_load_keys_expired" -> loadedExpired = number(value);
             default -> {
-                if (field.matches("slave\\d+")) {
+                if (isNumbered(field, "slave")) {
                     addReplica(value);
-                } else if (field.matches("db\\d+")) {
+                } else if (isNumbered(field, "db")) {
                     keys += number(InfoFields.parts(value).getOrDefault("keys", ""));
                 }
             }
         }
+    }
+
+    /** Returns true if the field is the prefix followed by digits. */
+    private static boolean isNumbered(String field, String prefix) {
+        return field.startsWith(prefix)
+                && DIGITS.matcher(field.substring(prefix.length())).matches();
     }
 
     /** Parses {@code ip=127.0.0.1,port=6380,...}, or {@code 127.0.0.1,6380,online} from Redis before 2.8. */

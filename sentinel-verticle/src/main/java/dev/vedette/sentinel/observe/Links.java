@@ -51,7 +51,7 @@ public final class Links {
     private final HostResolver hosts;
     private final Consumer<Function<Moment, Event>> events;
     private final Map<LinkId, EnumMap<Channel, Attempt>> attempts = new HashMap<>();
-    private final Map<LinkId.ToNode, String> lastInfo = new HashMap<>();
+    private final InfoCache lastInfo = new InfoCache();
     private BiConsumer<LinkId.ToNode, String> infoListener = (link, text) -> {};
 
     /**
@@ -233,18 +233,23 @@ public final class Links {
      * @param believed the role to assume if the reply has no role field
      */
     public void info(LinkId.ToNode link, Info.Role believed) {
+        List<String> sections = lastInfo.sectionsToRequest(link, System.nanoTime());
         send(
                 link,
                 reply -> {
                     if (reply instanceof Reply.Bulk || reply instanceof Reply.Verbatim) {
                         String text = String.valueOf(reply.byteText());
-                        lastInfo.put(link, text);
+                        lastInfo.received(link, sections, text, System.nanoTime());
                         infoListener.accept(link, text);
                         hosts.resolved(InfoReader.read(text, believed))
                                 .onSuccess(info -> events.accept(at -> new Event.InfoArrived(at, link, info)));
+                    } else if (!sections.isEmpty()) {
+                        lastInfo.sectionsRefused(link);
+                        info(link, believed);
                     }
                 },
-                "INFO");
+                "INFO",
+                sections.toArray(new String[0]));
     }
 
     /** Sets the listener that receives the text of each INFO reply before its event is raised. */
@@ -254,12 +259,12 @@ public final class Links {
 
     /** Returns the cached text of the node's last INFO reply. */
     public Optional<String> lastInfo(LinkId.ToNode link) {
-        return Optional.ofNullable(lastInfo.get(link));
+        return lastInfo.text(link);
     }
 
     /** Drops the cached INFO of nodes that are no longer monitored. */
     public void keepInfoOf(Predicate<LinkId.ToNode> watched) {
-        lastInfo.keySet().removeIf(watched.negate());
+        lastInfo.retain(watched);
     }
 
     /** Publishes a hello and raises {@link Event.HelloPublished} for the reply. */

@@ -46,6 +46,14 @@ class EffectQueueTest {
     }
 
     @Test
+    void clientsAreDisconnectedBeforeAnyCanFollowTheSwitch() {
+        Effect disconnect = new Effect.DisconnectClients(PROMOTION.link());
+        Effect report = new Effect.Report(Effect.Level.WARNING, "+switch-master", "m");
+        decide(PERSIST, disconnect, report);
+        assertEquals(List.of(disconnect, report), done);
+    }
+
+    @Test
     void noOrderGoesOutThatWasDecidedBeforeTheVoteProvedUnsaved() {
         decide(PERSIST, BALLOT);
         decide(PROMOTION);

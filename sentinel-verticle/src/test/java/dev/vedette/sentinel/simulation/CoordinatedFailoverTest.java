@@ -2,6 +2,7 @@ package dev.vedette.sentinel.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.sentinel.decide.Effect;
@@ -41,6 +42,15 @@ class CoordinatedFailoverTest {
         assertEquals(6380, cluster.master(3).node().address().port());
         assertEquals(cluster.node(6380).address, cluster.node(6379).master);
         assertEquals(cluster.node(6380).address, cluster.node(6381).master);
+    }
+
+    @Test
+    void theNewMastersClientsAreDisconnectedOnceAndItsRoleSurvivesARestart() {
+        assertEquals(new Effect.Outcome.Ok(), request());
+        cluster.run(4000);
+        SimNode promoted = cluster.node(6380);
+        assertEquals(1, promoted.disconnections);
+        assertNull(promoted.configuredMaster);
     }
 
     @Test

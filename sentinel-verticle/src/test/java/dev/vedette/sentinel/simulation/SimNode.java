@@ -37,6 +37,9 @@ final class SimNode {
     /** The time without writes after a master has become empty. */
     long quietMs = Long.MAX_VALUE / 2;
 
+    /** How often CLIENT KILL has disconnected the clients. */
+    int disconnections;
+
     boolean up = true;
     boolean paused;
     String runId;
@@ -44,7 +47,9 @@ final class SimNode {
     @Nullable
     Address master;
 
-    private @Nullable Address configuredMaster;
+    @Nullable
+    Address configuredMaster;
+
     long replid;
     long replid2;
     long sharedOffset = -1;
@@ -264,10 +269,19 @@ final class SimNode {
             master = newMaster;
             down();
         }
+        rewriteConfig();
+        notifySentinels();
+        disconnectClients(orderedBy);
+    }
+
+    void rewriteConfig() {
         if (rewritesConfig) {
             configuredMaster = master;
         }
-        notifySentinels();
+    }
+
+    void disconnectClients(SimSentinel orderedBy) {
+        disconnections++;
         for (SimSentinel sentinel : world.sentinels) {
             sentinel.killedBy(this, sentinel == orderedBy);
         }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The simulated runtime of a sentinel: runs its effects, and turns the replies into events. */
@@ -266,7 +267,9 @@ final class SimSentinel {
                         this,
                         false,
                         m -> new Event.SwitchAnnounced(m, e.master(), e.epoch(), e.sentinel(), e.address()));
-            case Effect.SlaveOf e -> slaveOf(e);
+            case Effect.SlaveOf e -> atNode(e.link(), node -> node.slaveOf(e.master(), this));
+            case Effect.DisconnectClients e -> atNode(e.link(), node -> node.disconnectClients(this));
+            case Effect.RewriteConfig e -> atNode(e.link(), SimNode::rewriteConfig);
             case Effect.HandOver e -> handOver(e);
             case Effect.Promote e -> world.say(name(), "proposes " + e.replica() + " for epoch " + e.epoch());
             case Effect.ScriptKill e ->
@@ -424,10 +427,10 @@ final class SimSentinel {
         }
     }
 
-    private void slaveOf(Effect.SlaveOf e) {
-        SimNode node = world.nodeAt(e.link().address());
+    private void atNode(LinkId.ToNode link, Consumer<SimNode> command) {
+        SimNode node = world.nodeAt(link.address());
         if (node != null) {
-            request(e.link(), () -> node.slaveOf(e.master(), this));
+            request(link, () -> command.accept(node));
         }
     }
 
