@@ -556,6 +556,11 @@ public final class Database {
         return slots().size(slot);
     }
 
+    /** Returns the sum of {@link #slotSize} over the slots. */
+    public long slotsSize(BitSet slots) {
+        return slots().size(slots);
+    }
+
     /** Like {@link #scan}, for the keys of one slot, hidden or not. */
     public long scanSlot(int slot, long cursor, long count, Consumer<Object> action) {
         return slots().scanSlot(slot, cursor, count, action);

@@ -8,6 +8,7 @@ import java.util.Random;
 final class SlotCounts {
 
     private static final int GROUP_BITS = HashSlot.BITS / 2;
+    private static final int GROUP_SLOTS = 1 << GROUP_BITS;
 
     private final int[] counts = new int[HashSlot.COUNT];
     private final long[] groups = new long[HashSlot.COUNT >>> GROUP_BITS];
@@ -24,8 +25,20 @@ final class SlotCounts {
     /** Returns the sum of the counts of the given slots. */
     long sum(BitSet slots) {
         long sum = 0;
-        for (int slot = slots.nextSetBit(0); slot >= 0; slot = slots.nextSetBit(slot + 1)) {
-            sum += counts[slot];
+        for (int from = slots.nextSetBit(0); from >= 0; ) {
+            int to = slots.nextClearBit(from);
+            sum += sum(from, to);
+            from = slots.nextSetBit(to);
+        }
+        return sum;
+    }
+
+    private long sum(int from, int to) {
+        long sum = 0;
+        for (int slot = from; slot < to; ) {
+            boolean wholeGroup = slot % GROUP_SLOTS == 0 && to - slot >= GROUP_SLOTS;
+            sum += wholeGroup ? groups[slot >>> GROUP_BITS] : counts[slot];
+            slot += wholeGroup ? GROUP_SLOTS : 1;
         }
         return sum;
     }

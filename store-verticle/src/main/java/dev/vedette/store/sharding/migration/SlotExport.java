@@ -124,7 +124,7 @@ final class SlotExport {
     }
 
     private void sendSnapshot() {
-        task.keysTotal = slots.stream().mapToLong(host.database()::slotSize).sum();
+        task.keysTotal = host.database().slotsSize(slots);
         snapshot = new SlotSnapshot(
                 host.dataset().keyspace,
                 slots,

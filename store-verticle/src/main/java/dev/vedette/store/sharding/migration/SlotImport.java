@@ -210,8 +210,7 @@ final class SlotImport {
 
     /** Call when the map no longer lists the migration. */
     void ended(boolean committed) {
-        task.keysTotal =
-                committed ? slots.stream().mapToLong(host.database()::slotSize).sum() : 0;
+        task.keysTotal = committed ? host.database().slotsSize(slots) : 0;
         task.keysCopied = task.keysTotal;
         task.end(committed);
         step(new TargetRules.Ended());
