@@ -29,14 +29,14 @@ IDLE_SECONDS = 10
 class Cluster:
     """Servers joined by redis-cli, with one connection to each."""
 
-    def __init__(self, stack: contextlib.ExitStack, name: str, options: argparse.Namespace) -> None:
+    def __init__(self, stack: contextlib.ExitStack, name: str, launch: Callable[[tuple[str, ...]], servers.Server], shards: int,
+                 timeout_ms: int) -> None:
         self.name = name
         self.nodes: list[servers.Server] = []
-        for _ in range(2 * options.shards):
+        for _ in range(2 * shards):
             mode = ("--cluster-enabled", "yes", "--cluster-port", str(servers.free_port()),
-                    "--cluster-node-timeout", str(options.timeout), "--repl-diskless-sync-delay", "0")
-            self.nodes.append(stack.enter_context(
-                servers.vedette(("--warm-up", "no", *mode)) if name == "Vedette" else servers.redis(mode)))
+                    "--cluster-node-timeout", str(timeout_ms), "--repl-diskless-sync-delay", "0")
+            self.nodes.append(stack.enter_context(launch(mode)))
         subprocess.run(
             ["redis-cli", "--cluster-yes", "--cluster", "create", *(f"127.0.0.1:{node.port}" for node in self.nodes),
              "--cluster-replicas", "1"], check=True, stdout=subprocess.DEVNULL, timeout=600)
@@ -131,8 +131,11 @@ def wait_for(what: str, holds: Callable[[], bool], period: float = 0.002) -> Non
 
 def measure(name: str, options: argparse.Namespace) -> dict[str, float]:
     """Returns each figure by the name of its row."""
+    def launch(mode: tuple[str, ...]) -> servers.Server:
+        return servers.vedette(("--warm-up", "no", *mode)) if name == "Vedette" else servers.redis(mode)
+
     with contextlib.ExitStack() as stack:
-        cluster = Cluster(stack, name, options)
+        cluster = Cluster(stack, name, launch, options.shards, options.timeout)
         time.sleep(3)
         figures = {"Idle traffic of the median node, bytes/s": cluster.idle_bytes_per_second()}
         for how in options.signals.split(","):

@@ -159,6 +159,18 @@ def atomically(source: Connection, target: Connection, port: int) -> None:
     until("the migration", ended)
 
 
+def by_import(source: Connection, target: Connection, port: int) -> None:
+    """The atomic migration of Redis 8.4 and later, which the target starts."""
+    task_id = target.call("CLUSTER", "MIGRATION", "IMPORT", 0, MOVED_SLOTS - 1)
+
+    def ended() -> bool:
+        task = pairs(target.call("CLUSTER", "MIGRATION", "STATUS", "ID", task_id)[0])
+        if task["state"] == "canceled":
+            raise SystemExit("the migration failed: " + task["last_error"])
+        return bool(task["state"] == "completed")
+    until("the migration", ended)
+
+
 def key_by_key(source: Connection, target: Connection, port: int) -> None:
     subprocess.run(["redis-cli", "--cluster", "reshard", f"127.0.0.1:{port}", "--cluster-from", source.call("CLUSTER", "MYID"),
                     "--cluster-to", target.call("CLUSTER", "MYID"), "--cluster-slots", str(MOVED_SLOTS), "--cluster-yes"],

@@ -26,6 +26,7 @@ from consistency.resp import Connection, ErrorReply, info_fields, pairs
 from consistency.waiting import LIMIT_S, Unmet, eventually, require
 from network import end_when_told
 
+VEDETTE = str(Path(servers.HOME, "bin", "vedette-server"))
 DOWN_AFTER_MS = 1000
 CLIENTS = 50
 KEYS = 100_000
@@ -40,11 +41,11 @@ def call(port: int, *command: str | int) -> Any:
 
 
 class Group:
-    """Three servers on loopback, identified by their ports. Vedette's also have three sentinels."""
+    """Three servers on loopback, identified by their ports. A group in quorum mode also has three sentinels."""
 
-    def __init__(self, directory: Path, peer: str = "", quorum: bool = False) -> None:
+    def __init__(self, directory: Path, program: str = VEDETTE, quorum: bool = False) -> None:
         self.directory = directory
-        self.peer = peer
+        self.program = program
         self.quorum = quorum
         self.servers: list[int] = []
         self.sentinels: list[int] = []
@@ -54,15 +55,16 @@ class Group:
     @contextlib.contextmanager
     def running(self) -> Iterator["Group"]:
         try:
-            own = servers.peer_options("warm-up no") if self.peer else ["warm-up no"] + (["write-quorum majority"] if self.quorum else [])
+            is_vedette = "build=vedette" in subprocess.run([self.program, "--version"], capture_output=True, text=True).stdout
+            own = ["warm-up no"] * is_vedette + ["write-quorum majority"] * self.quorum
             for _ in range(3):
                 role = [f"replicaof 127.0.0.1 {self.servers[0]}"] if self.servers else []
-                self.servers.append(self.add("server", ['save ""', "repl-diskless-sync-delay 0", *own, *role]))
+                self.servers.append(self.add(['save ""', "repl-diskless-sync-delay 0", *own, *role]))
             eventually("the replicas", lambda: require(self.info(self.servers[0])["connected_slaves"] == "2", "not connected"))
-            for _ in range(0 if self.peer else 3):
-                self.sentinels.append(self.add("sentinel", [f"sentinel monitor bench 127.0.0.1 {self.servers[0]} 2",
-                                                            f"sentinel down-after-milliseconds bench {DOWN_AFTER_MS}",
-                                                            "sentinel failover-timeout bench 5000"]))
+            for _ in range(3 if self.quorum else 0):
+                self.sentinels.append(self.add([f"sentinel monitor bench 127.0.0.1 {self.servers[0]} 2",
+                                                f"sentinel down-after-milliseconds bench {DOWN_AFTER_MS}",
+                                                "sentinel failover-timeout bench 5000"], "--sentinel"))
             self.await_healthy()
             yield self
         finally:
@@ -70,12 +72,12 @@ class Group:
                 process.kill()
                 process.wait()
 
-    def add(self, program: str, directives: list[str]) -> int:
+    def add(self, directives: list[str], *arguments: str) -> int:
         port: int = servers.free_port()
         home = self.directory / str(port)
         home.mkdir()
         (home / "conf").write_text("\n".join([f"port {port}", "bind 127.0.0.1", f'dir "{home}"', "logfile log", *directives, ""]))
-        self.commands[port] = [self.peer or str(Path(servers.HOME, "bin", f"vedette-{program}")), str(home / "conf")]
+        self.commands[port] = [self.program, str(home / "conf"), *arguments]
         self.start(port)
         return port
 
@@ -222,7 +224,7 @@ def main() -> None:
     try:
         with tempfile.TemporaryDirectory(prefix="bench-quorum-") as name, Group(Path(name), quorum=True).running() as quorum:
             if options.only != "recovery":
-                with Group(Path(name)).running() as plain, Group(Path(name), peer=os.environ.get("PEER") or valkey).running() as peer:
+                with Group(Path(name)).running() as plain, Group(Path(name), os.environ.get("PEER") or valkey).running() as peer:
                     measure_throughput(quorum, plain, peer, Path(valkey).with_name("valkey-benchmark"), options)
             if options.only != "throughput":
                 measure_recovery(quorum, options.rounds)

@@ -53,6 +53,11 @@ def evalsha(script: str, requests: int) -> Workload:
     return run
 
 
+def install_bullmq() -> None:
+    if not os.path.isdir(os.path.join(NPM_PREFIX, "node_modules", "bullmq")):
+        subprocess.run(["npm", "install", "--silent", "--ignore-scripts", "--prefix", NPM_PREFIX, *NPM_PACKAGES], check=True)
+
+
 def bullmq(jobs: int) -> Workload:
     """Adds and completes jobs with the real client."""
     def run(server: servers.Server) -> int:
@@ -74,8 +79,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--before", help="a built checkout of another version to measure too")
     arguments = parser.parse_args()
-    if not os.path.isdir(os.path.join(NPM_PREFIX, "node_modules", "bullmq")):
-        subprocess.run(["npm", "install", "--silent", "--ignore-scripts", "--prefix", NPM_PREFIX, *NPM_PACKAGES], check=True)
+    install_bullmq()
 
     workloads = {"rate limiter": evalsha(RATE_LIMITER, 40_000), "BullMQ job": bullmq(2_000),
                  "strings": evalsha(STRINGS, 16_000)}

@@ -11,19 +11,21 @@ from dataclasses import replace
 from pathlib import Path
 from unittest import mock
 
-from suite import catalog, charts, commands, failovers, footprint, page, programs, publishing, results, session, tables, tails, workloads
+from suite import (catalog, charts, clusters, commands, failovers, footprint, jit, lua, page, programs, publishing, quorums, results,
+                   session, tables, tails, workloads)
 from suite.plan import QUICK, select, turns
 from suite.programs import HOME, OURS, Program
-from suite.results import CPU, RATE, Results, Row
+from suite.results import CPU, OPERATIONS, RATE, Results, Row
 
 VERSIONS = {OURS: "Redis server v=7.4.1 malloc=jvm build=vedette-1.0", "Valkey 9.1": "Valkey server v=9.1.0",
             "Redis 8.8": "Redis server v=8.8.0"}
 
 
 def metrics_of(case: str) -> list[str]:
-    if case in commands.CASES or case in workloads.CASES:
-        return [RATE, CPU]
-    return [footprint.RESIDENT] if case in footprint.CASES else [tails.P99] if case in tails.CASES else list(failovers.METRICS[case])
+    groups = [([*commands.CASES, *workloads.CASES, *clusters.THROUGHPUT], [RATE, CPU]), (list(lua.CASES), [OPERATIONS]),
+              (list(quorums.CASES), [RATE, quorums.SHARE]), ([clusters.CRASH], [clusters.RESUMED]),
+              ([clusters.MIGRATION], [clusters.PAUSE]), (list(footprint.CASES), [footprint.RESIDENT]), (list(tails.CASES), [tails.P99])]
+    return next((metrics for cases, metrics in groups if case in cases), None) or list(failovers.METRICS[case])
 
 
 def tied_run(*terms: str, versions: dict[str, str] = VERSIONS) -> Results:
@@ -64,6 +66,22 @@ class SelectionTest(unittest.TestCase):
 
     def test_a_tiny_scale_still_fills_the_pipelines(self) -> None:
         self.assertGreaterEqual(replace(QUICK, scale=1e-9).requests(1_000_000, 64), 2 * 50 * 64)
+
+
+class WarmUpTest(unittest.TestCase):
+    def runs(self, compiled_seconds: list[float], enabled: bool = True) -> int:
+        """Returns the number of runs, if each run causes this much compilation."""
+        totals, load = [0.0], mock.Mock()
+        load.side_effect = lambda: totals.append(totals[-1] + compiled_seconds[len(totals) - 1])
+        with mock.patch.object(jit, "compiler_seconds", side_effect=lambda _: totals[-1]), mock.patch.object(jit, "await_compilers"):
+            self.assertEqual(jit.repeat_until_compiled([], load, enabled), load.call_count)
+        return load.call_count
+
+    def test_the_load_repeats_until_a_run_compiles_nothing(self) -> None:
+        self.assertEqual([1, 3, jit.ROUNDS_MAX], [self.runs([0]), self.runs([100, 100, 0]), self.runs([100] * 50)])
+
+    def test_a_smoke_test_runs_it_once(self) -> None:
+        self.assertEqual(1, self.runs([100], enabled=False))
 
 
 class PeersTest(unittest.TestCase):
@@ -136,7 +154,7 @@ class RefusalTest(unittest.TestCase):
     def test_sections_of_one_commit_combine(self) -> None:
         again = tied_run("memory")
         change(again, "memory/5m", footprint.RESIDENT, OURS, 7)
-        runs = [tied_run("memory", "commands"), tied_run("workloads", "latency", "failover"), again]
+        runs = [tied_run("memory", "commands"), tied_run("workloads", "lua", "latency", "failover", "quorum", "cluster"), again]
         self.assertEqual([], publishing.refusals(runs))
         self.assertEqual([100, 100, 7], [row.median(OURS) for row in publishing.merge(runs).section("memory")])
 
@@ -164,6 +182,7 @@ class PageTest(unittest.TestCase):
         change(run, "memory/1m", footprint.RESIDENT, "Valkey 9.1", 50)
         change(run, failovers.RESTART, failovers.REJOIN, OURS, None)
         change(run, "commands/get/p1", RATE, OURS, 300)
+        change(run, lua.BULLMQ, OPERATIONS, OURS, 300)
         change(run, "latency/bgsave", tails.P99, OURS, 10)
         change(run, failovers.PLANNED, failovers.LOST, OURS, 0)
         self.assertEqual([(failovers.RESTART, "Valkey 9.1"), ("memory/1m", "Valkey 9.1"), ("workloads/always/p1", "Redis 8.8")],

@@ -27,9 +27,9 @@ def usage() -> str:
 Measures Vedette beside its peers, by default Valkey 9.1 and Redis 8.8. `bench/run BENCHMARK --help` lists a benchmark's
 options. `make bench-BENCHMARK ARGS="..."` is equivalent. Durations are for two cores.
 
-The suite: memory, commands, workloads, latency and failover, beside all peers in one run
-  quick             The headline cases in three short rounds; under 10 min. --all takes 13 min; --only selects cases
-  summary           All cases in five longer rounds; 35 min. --publish also writes the results page
+The suite: memory, commands, workloads, lua, latency, failover, quorum and cluster, beside all peers in one run
+  quick             The headline cases in three short rounds; under 10 min. --all takes 20 min; --only selects cases
+  summary           All cases in five longer rounds; 1 h. --publish also writes the results page
   page FILE...      Write the results page and the README's figures from the JSON results of one commit
 
 Detailed benchmarks, which run once per peer
@@ -54,7 +54,8 @@ def run_suite(plan: Plan, arguments: Sequence[str]) -> None:
                         help="parts of case names, separated by commas: workloads, scripts, replicas/p1, commands/incr; repeatable")
     parser.add_argument("--all", action="store_true", help="all cases instead of the headline ones; implied by summary and --publish")
     parser.add_argument("--list", action="store_true", help="print the selected cases and exit")
-    parser.add_argument("--rounds", type=int, help=f"default: {plan.rounds}, and {plan.failover_rounds} for failover; memory has one")
+    parser.add_argument("--rounds", type=int,
+                        help=f"default: {plan.rounds}, and {plan.restart_rounds} for memory, failovers and migrations")
     parser.add_argument("--scale", type=positive, default=1, help="multiplies keys, requests and durations; 0.01 is a smoke test")
     parser.add_argument("--no-warm-up", action="store_true", help="skip Vedette's JIT warm-up, for a smoke test")
     parser.add_argument("--output", type=Path, metavar="FILE", help="the JSON results; default: a new file in target/bench")
@@ -65,7 +66,7 @@ def run_suite(plan: Plan, arguments: Sequence[str]) -> None:
     if options.rounds is not None and options.rounds < 1:
         parser.error("--rounds must be at least 1")
     plan = replace(plan, scale=options.scale, warm_up=not options.no_warm_up, rounds=options.rounds or plan.rounds,
-                   failover_rounds=options.rounds or plan.failover_rounds)
+                   restart_rounds=options.rounds or plan.restart_rounds)
     cases = session.ALL_CASES if options.all or options.publish or plan.name == SUMMARY.name else session.HEADLINE_CASES
     try:
         cases = select(session.ALL_CASES, ",".join(options.only).split(",")) if options.only else cases

@@ -30,7 +30,7 @@ def method(plan: Plan) -> str:
     return (f"A new master, two replicas and three sentinels for each round, with quorum 2 and `down-after-milliseconds {DOWN_AFTER_MS}`."
             " One client writes continuously and follows the sentinels. Detection is the first `+sdown`. A planned failover is"
             " `SENTINEL FAILOVER` without options. Vedette's servers run cold, with `warm-up no`, because their warm-ups would compete"
-            f" for the cores during the failover. Rounds: {plan.failover_rounds}.")
+            f" for the cores during the failover. Rounds: {plan.restart_rounds}.")
 
 
 def kill(deployment: failover.Family, restart: bool) -> dict[str, float]:
@@ -50,7 +50,7 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
     options = argparse.Namespace(down_after=DOWN_AFTER_MS, clustered=False)
     # A restart continues the scenario of a kill.
     for together in filter(None, [[case for case in cases if case != PLANNED], [case for case in cases if case == PLANNED]]):
-        for program in turns(pool.programs, plan.failover_rounds):
+        for program in turns(pool.programs, plan.restart_rounds):
             deployment = failover.Family("peer", options, program.path, "warm-up no\n" if program.is_vedette else "")
             try:
                 found = failover.planned(deployment, await_replicas=False) if PLANNED in together else kill(deployment, RESTART in cases)

@@ -19,7 +19,7 @@ CASES = {EMPTY: (0, 0), "memory/1m": (1_000_000, 3), "memory/5m": (5_000_000, 32
 
 def method(plan: Plan) -> str:
     return (f"The resident set of the whole process, {SETTLE_SECONDS} seconds after loading keys of 16 bytes into a new, warmed-up"
-            " server. Measured once.")
+            f" server. Rounds: {plan.restart_rounds}.")
 
 
 def settled_bytes(server: servers.Server) -> int:
@@ -28,6 +28,12 @@ def settled_bytes(server: servers.Server) -> int:
 
 
 def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
+    for _ in range(plan.restart_rounds):
+        pool.close()
+        measure_once(cases, plan, pool, results)
+
+
+def measure_once(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> None:
     """Each dataset gets an unused process. The first server of each group, which later sections use as master, gets the smallest."""
     groups = pool.groups()
     readings = []

@@ -3,15 +3,17 @@ import math
 import re
 import textwrap
 
-from . import charts, failovers, footprint, tails
+from . import charts, clusters, failovers, footprint, lua, quorums, tails
 from .programs import OURS
-from .results import CPU, RATE, Results, Row, pipeline_means
+from .results import CPU, OPERATIONS, RATE, Results, Row, pipeline_means
 from .tables import number, section_table, table
 
-TITLES = {"commands": "Ten commands", "workloads": "Application workloads", "latency": "Latency during snapshots",
-          "memory": "Resident memory", "failover": "Failover"}
+TITLES = {"commands": "Ten commands", "workloads": "Application workloads", "lua": "Lua scripts",
+          "latency": "Latency during snapshots", "memory": "Resident memory", "failover": "Failover", "quorum": "Quorum mode",
+          "cluster": "Cluster mode"}
 # The metrics that can appear in the list of losses.
-COMPARED = {RATE, footprint.RESIDENT, tails.P99, *(metric for metrics in failovers.METRICS.values() for metric in metrics)}
+COMPARED = {RATE, OPERATIONS, footprint.RESIDENT, tails.P99, clusters.PAUSE,
+            *(metric for metrics in failovers.METRICS.values() for metric in metrics)}
 LOSS_FACTOR = 1.05
 LOSSES_SHOWN = 10
 SCALE = "(lower is better; each group has its own scale)"
@@ -38,7 +40,7 @@ def command_means(results: Results, metric: str) -> list[Row]:
 def deficit(row: Row, peer: str) -> float:
     """Returns the factor by which Vedette is worse than the peer. It is below 1 if Vedette is better."""
     ours, theirs = row.median(OURS), row.median(peer)
-    worse, better = (theirs, ours) if row.metric == RATE else (ours, theirs)
+    worse, better = (theirs, ours) if row.metric in (RATE, OPERATIONS) else (ours, theirs)
     return 1 if worse == better else worse / better if better else math.inf
 
 
@@ -74,8 +76,14 @@ def chart_specs(results: Results) -> dict[str, charts.Spec]:
         ("Detection to the switch", failovers.KILL, failovers.SWITCH),
         ("Restart without a dump to synchronized replica", failovers.RESTART, failovers.REJOIN),
         ("Planned failover: longest gap between writes", failovers.PLANNED, failovers.GAP)]]
+    rates.append((lua.CASES[lua.BULLMQ], required(results, lua.BULLMQ, OPERATIONS)))
+    shard_times = [("kill -9 to the first write on the new master", required(results, clusters.CRASH, clusters.RESUMED)),
+                   ("Slot migration: longest pause", required(results, clusters.MIGRATION, clusters.PAUSE))]
     return {
         "throughput.svg": charts.ratio_chart("Vedette's throughput relative to each peer (above 1 is faster)", rates, results.peers),
+        "quorum.svg": charts.value_chart("Requests per second (higher is better; each group has its own scale)",
+                                         titled("quorum", RATE), names),
+        "cluster.svg": charts.value_chart(f"Interruptions in ms {SCALE}", shard_times, names),
         "latency.svg": charts.value_chart(f"p99 latency in ms {SCALE}", titled("latency", tails.P99), names),
         "memory.svg": charts.value_chart(f"Resident memory in MB {SCALE}", titled("memory", footprint.RESIDENT), names),
         "failover.svg": charts.value_chart(f"Failover times in ms {SCALE}", times, names),
@@ -86,10 +94,15 @@ def listed(items: list[str]) -> str:
     return " and ".join([", ".join(items[:-1]), items[-1]] if len(items) > 1 else items)
 
 
+def ratios(rows: list[Row], peers: list[str]) -> list[str]:
+    return [f"{' / '.join(f'{row.ratio(peer):.2f}' for row in rows)} of {peer}'s" for peer in peers]
+
+
 def summary(results: Results) -> str:
-    cpu = command_means(results, CPU)
-    cpu_ratios = [f"{' / '.join(f'{row.ratio(peer):.2f}' for row in cpu)} of {peer}'s" for peer in results.peers]
+    cpu_ratios = ratios(command_means(results, CPU), results.peers)
     lost = required(results, failovers.PLANNED, failovers.LOST)
+    shares = [required(results, case, quorums.SHARE).median(OURS) for case in (quorums.WRITES, quorums.READS, quorums.DURABLE)]
+    node_ratios = ratios([row for row in pipeline_means(results.section("cluster")) if row.metric == RATE], results.peers)
     return "\n\n".join([
         "# Benchmark results",
         paragraph(f"Vedette at commit {results.commit} beside {listed(results.peers)}, measured on {results.date} ({results.machine})."
@@ -107,6 +120,14 @@ def summary(results: Results) -> str:
         paragraph(f"With three sentinels and `down-after-milliseconds {failovers.DOWN_AFTER_MS}`. Acknowledged writes lost in a planned"
                   f" failover: {listed([f'{number(lost.median(name))} with {name}' for name in results.versions])}. That is a plain"
                   " `SENTINEL FAILOVER`; Valkey's `COORDINATED` option was not measured."),
+        "## Quorum mode",
+        "![Throughput with confirmed replication](charts/quorum.svg)",
+        paragraph("The peers confirm writes with WAIT or WAITAOF, and do not confirm reads. Without a pipeline, quorum mode reaches"
+                  f" {shares[0]:.2f} of Vedette's asynchronous rate for writes, {shares[1]:.2f} for reads, and {shares[2]:.2f} for writes"
+                  " with `appendfsync always`."),
+        "## Cluster mode",
+        "![Interruptions in cluster mode](charts/cluster.svg)",
+        paragraph(f"One node's throughput, as the mean of SET and GET at pipeline depths 1 / 16, is {listed(node_ratios)}."),
         "## Where Vedette is behind",
         losses_text(results)]) + "\n"
 
@@ -130,6 +151,7 @@ def headline(results: Results) -> str:
         ("Mean of ten commands, requests/s: no pipeline / pipeline of 64", [means[0], means[-1]]),
         ("SET with two replicas, requests/s", [required(results, "workloads/replicas/p1", RATE)]),
         ("SET with `appendfsync always`, requests/s", [required(results, "workloads/always/p1", RATE)]),
+        ("SET in quorum mode (the peers with `WAIT 2`), requests/s", [required(results, quorums.WRITES, RATE)]),
         ("A job-queue script, requests/s", [required(results, "workloads/scripts/job-queue/p1", RATE)]),
         ("p99 latency during BGSAVE, ms", [required(results, "latency/bgsave", tails.P99)]),
         ("Resident MB: empty / 5 million keys", [required(results, case, footprint.RESIDENT) for case in (footprint.EMPTY, "memory/5m")]),

@@ -10,7 +10,7 @@ T = TypeVar("T")
 class Plan:
     name: str
     rounds: int
-    failover_rounds: int
+    restart_rounds: int  # of the cases that start new processes for each round
     request_share: float  # of a case's full number of requests
     snapshot_keys: int
     latency_seconds: float
@@ -25,8 +25,8 @@ class Plan:
         return self.scaled(full * self.request_share, 100 * pipeline + 500)
 
 
-QUICK = Plan("quick", rounds=3, failover_rounds=1, request_share=0.2, snapshot_keys=1_000_000, latency_seconds=2)
-SUMMARY = Plan("summary", rounds=5, failover_rounds=3, request_share=0.4, snapshot_keys=4_000_000, latency_seconds=3)
+QUICK = Plan("quick", rounds=3, restart_rounds=1, request_share=0.2, snapshot_keys=1_000_000, latency_seconds=2)
+SUMMARY = Plan("summary", rounds=5, restart_rounds=3, request_share=0.4, snapshot_keys=4_000_000, latency_seconds=3)
 
 
 def matches(term: str, case: str) -> bool:

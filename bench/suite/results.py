@@ -9,6 +9,7 @@ from pathlib import Path
 from .programs import OURS
 
 RATE = "requests/s"
+OPERATIONS = "operations/s"
 CPU = "CPU µs per request"
 
 

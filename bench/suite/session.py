@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import report
 
-from . import checkout, commands, failovers, footprint, tails, workloads
+from . import checkout, clusters, commands, failovers, footprint, lua, quorums, tails, workloads
 from .plan import Plan, select
 from .pool import Pool
 from .programs import Program
@@ -23,13 +23,16 @@ class Section(NamedTuple):
     cases: list[str]
 
 
-# Memory is first, because it needs unused servers. Failover is last, because it stops them.
+# Memory is first, because it needs unused servers. The last three sections stop them and start their own.
 SECTIONS = {
     "memory": Section(footprint.method, footprint.measure, list(footprint.CASES)),
     "commands": Section(commands.method, commands.measure, list(commands.CASES)),
     "workloads": Section(workloads.method, workloads.measure, list(workloads.CASES)),
+    "lua": Section(lua.method, lua.measure, list(lua.CASES)),
     "latency": Section(tails.method, tails.measure, list(tails.CASES)),
     "failover": Section(failovers.method, failovers.measure, list(failovers.CASES)),
+    "quorum": Section(quorums.method, quorums.measure, list(quorums.CASES)),
+    "cluster": Section(clusters.method, clusters.measure, clusters.CASES),
 }
 ALL_CASES = [case for section in SECTIONS.values() for case in section.cases]
 # These fit into ten minutes on two cores.
@@ -41,6 +44,12 @@ def servers_needed(cases: Sequence[str]) -> int:
     """Returns the number of servers of each program that the cases use at the same time."""
     replicas = [workloads.CASES[case][0].replicas for case in cases if case in workloads.CASES]
     return max(1 + max(replicas, default=0), 1 + (tails.FULL_SYNC in cases), sum(case in footprint.CASES for case in cases))
+
+
+def cpu_ticks() -> tuple[int, int]:
+    """Returns the machine's steal time and its total CPU time since boot."""
+    ticks = [int(field) for field in Path("/proc/stat").read_text().split()[1:9]]
+    return ticks[-1], sum(ticks)
 
 
 def run(cases: Sequence[str], plan: Plan, programs: Sequence[Program], output: Path) -> Results:
@@ -59,10 +68,11 @@ def run(cases: Sequence[str], plan: Plan, programs: Sequence[Program], output: P
             if not selected:
                 continue
             print(f"\nMeasuring {name}", flush=True)
-            began = time.monotonic()
+            began, ticks = time.monotonic(), cpu_ticks()
             section.measure(selected, plan, pool, results)
             results.seconds[name] = round(time.monotonic() - began)
-            results.methods[name] = section.method(plan)
+            stolen, total = (now - before for now, before in zip(cpu_ticks(), ticks))
+            results.methods[name] = f"{section.method(plan)} The hypervisor withheld {100 * stolen / max(1, total):.0f} % of the CPU time."
             results.clean = results.clean and checkout.is_clean() and checkout.commit() == results.commit
             results.save(output)
             print(f"\n{section_table(results, name)}\n\n{results.methods[name]} Took {results.seconds[name]} s.", flush=True)

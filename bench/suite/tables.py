@@ -4,6 +4,8 @@ from collections.abc import Sequence
 
 from .results import Results, Row, pipeline_means
 
+AVERAGED = ("commands", "workloads")
+
 
 def number(value: float) -> str:
     if math.isinf(value):
@@ -31,7 +33,7 @@ def spread(row: Row) -> str:
 def section_table(results: Results, section: str) -> str:
     rows = results.section(section)
     lines = []
-    for row in pipeline_means(rows) + rows:
+    for row in (pipeline_means(rows) if section in AVERAGED else []) + rows:
         ratios = [row.ratio(peer) for peer in results.peers]
         lines.append([row.title, row.metric, *(number(row.median(server)) for server in results.versions),
                       *("" if ratio is None else f"{ratio:.2f}" for ratio in ratios), spread(row)])

@@ -1,5 +1,6 @@
 """Application workloads: writes with replicas or an AOF, scripts, streams, hashes and a cache."""
 import contextlib
+import functools
 import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -8,6 +9,7 @@ import aof
 import servers
 import throughput
 
+from . import jit
 from .plan import Plan, turns
 from .pool import Pool, call, info
 from .results import CPU, RATE, Results, pipelining
@@ -67,7 +69,7 @@ def method(plan: Plan) -> str:
     return (f"`redis-benchmark` with {throughput.CLIENTS} clients and {plan.scaled(KEYS):,} random keys; medians of {plan.rounds} rounds."
             " The counter script calls INCR and PEXPIRE. The job-queue script decodes and encodes JSON, and calls HSET, ZADD and XADD."
             " XADD appends to one stream of about 1,000 entries. Replicas share the machine with their master."
-            f" An fsync took {aof.sync_seconds() * 1000:.2f} ms on this disk.")
+            f" An fsync took {aof.sync_seconds() * 1000:.2f} ms on this disk. {jit.METHOD}")
 
 
 @contextlib.contextmanager
@@ -127,9 +129,14 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
                 stack.enter_context(configured(workload, group, keys))
                 run(workload, group, 16, plan.requests(max(workload.requests.values()), 16), keys)
             for case, depth in depths.items():
-                for group in groups:
-                    run(workload, group, depth, plan.requests(workload.requests[depth] // 2, depth), keys)
+                count = plan.requests(workload.requests[depth], depth)
+                loads = [functools.partial(run, workload, group, depth, count, keys) for group in groups]
+                runs = [jit.repeat_until_compiled([server.process.pid for server in group], load, plan.warm_up)
+                        for group, load in zip(groups, loads)]
+                for load, done in zip(loads, runs):
+                    for _ in range(max(runs) - done):
+                        load()
                 for group in turns(groups, plan.rounds):
                     pool.await_idle()
-                    metrics = run(workload, group, depth, plan.requests(workload.requests[depth], depth), keys)
+                    metrics = run(workload, group, depth, count, keys)
                     results.add(case, f"{workload.title}, {pipelining(depth)}", group[0].name, metrics)
