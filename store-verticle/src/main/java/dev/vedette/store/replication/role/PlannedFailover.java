@@ -52,6 +52,9 @@ public final class PlannedFailover {
     /** How often to request acknowledgements while waiting for a replica to catch up. */
     private static final long ASK_EVERY_MILLIS = 100;
 
+    /** A replica can announce any number as its port. */
+    private static final int PORT_MAX = 65535;
+
     private final Instance instance;
     private final Dataset dataset;
     private final Pauses pauses;
@@ -114,7 +117,8 @@ public final class PlannedFailover {
     public void prepare(@Nullable String host, int port, Runnable then) {
         preparation.begin(
                 dataset.replication.replicas().values().stream()
-                        .filter(replica -> replica.status() == ReplicaStatus.ONLINE && replica.port() > 0)
+                        .filter(replica -> replica.status() == ReplicaStatus.ONLINE)
+                        .filter(replica -> replica.port() > 0 && replica.port() <= PORT_MAX)
                         .filter(replica -> host == null || isAt(replica, host, port))
                         .toList(),
                 then);
