@@ -124,6 +124,7 @@ final class RedisLibrary {
         ScriptRun run = run(thread, "redis.call/pcall");
         try {
             String error = arguments.read(thread);
+            Lua.setTop(thread, 0); // the arguments can fill the stack
             if (error != null) {
                 LuaReplies.pushOwnError(thread, LuaReplies.withCode(error));
                 return returned(raise);
