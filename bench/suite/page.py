@@ -50,6 +50,12 @@ def losses(results: Results) -> list[tuple[Row, str]]:
     return sorted((pair for pair in pairs if deficit(*pair) > LOSS_FACTOR), key=lambda pair: -deficit(*pair))
 
 
+def full_title(row: Row) -> str:
+    """Returns a title that is unambiguous outside the row's section."""
+    section = row.case.partition("/")[0]
+    return f"{TITLES[section]}: {row.title}" if section in ("quorum", "cluster") else row.title
+
+
 def losses_text(results: Results) -> str:
     behind = losses(results)
     compared = sum(row.metric in COMPARED for row in results.rows)
@@ -57,7 +63,7 @@ def losses_text(results: Results) -> str:
              " measurements of throughput, p99 latency, memory and failover.")
     if not behind:
         return paragraph(count)
-    lines = [[row.title, row.metric, number(row.median(OURS)), f"{number(row.median(peer))} ({peer})"]
+    lines = [[full_title(row), row.metric, number(row.median(OURS)), f"{number(row.median(peer))} ({peer})"]
              for row, peer in behind[:LOSSES_SHOWN]]
     return (paragraph(count + (f" These are the {LOSSES_SHOWN} largest gaps:" if len(behind) > LOSSES_SHOWN else ""))
             + "\n\n" + table(["Case", "Metric", OURS, "Best peer"], lines, text_columns=2))
