@@ -186,7 +186,7 @@ class HostileMasterIT {
             text(client, "REPLICAOF", "127.0.0.1", Integer.toString(broken.port()));
             Eventually.match("it was sent that three times", broken::served, times -> times >= 3);
             replica.awaitLog("Connection with master lost.");
-            assertEquals("PONG", text(client, "PING"));
+            Eventually.equal("the reply between two syncs", "PONG", () -> text(client, "PING"));
             assertEquals("OK", text(client, "REPLICAOF", "NO", "ONE"));
             assertEquals("1", client.text("DEL", "known"));
             text(client, "REPLICAOF", "127.0.0.1", Integer.toString(odd.port()));

@@ -90,7 +90,8 @@ class SearchRecordsIT {
                 FalseMaster unused = master(UNUSED, "*2\r\n$9\r\nFT.CREATE\r\n$5\r\nlater\r\n")) {
             TestClient.text(replica.port(), "REPLICAOF", "127.0.0.1", Integer.toString(indexed.port()));
             replica.awaitLog(INDEX + ". To continue without it, run FT.DROPINDEX");
-            assertEquals("0", TestClient.text(replica.port(), "DBSIZE"));
+            // The replica logs the reason while it still replies LOADING.
+            Eventually.equal("the number of keys", "0", () -> TestClient.text(replica.port(), "DBSIZE"));
 
             TestClient.text(replica.port(), "REPLICAOF", "127.0.0.1", Integer.toString(unused.port()));
             replica.awaitLog("Skipping the search module's empty record scdtype00");

@@ -113,7 +113,7 @@ class UnloadableSyncIT {
                 client.text("SET", "own", "1");
                 replica.follow(master);
                 replica.awaitLog(FAILED);
-                assertEquals("1", client.text("GET", "own"));
+                Eventually.equal("the replica's own key", "1", () -> client.text("GET", "own"));
                 above.text("FLUSHDB");
                 above.text("SELECT", "0");
                 above.text("SET", "near", "2");

@@ -598,8 +598,10 @@ class OperatingBrowserIT {
         browser.click("#edit-save");
         browser.awaitText(jsonRow("$[\"lines\"][49]"), "1.5");
         browser.click(jsonRow("$[\"customer\"]") + "[data-edit=replace]");
-        assertTrue(String.valueOf(browser.find("#edit-value").getDomProperty("value"))
-                .startsWith("{\n  \"name\": \"张三\""));
+        browser.awaitMatch(
+                "the editor shows the value",
+                () -> String.valueOf(browser.find("#edit-value").getDomProperty("value")),
+                value -> value.startsWith("{\n  \"name\": \"张三\""));
         ask(master, "JSON.ARRPOP", "order:1", "$.customer.tags", "0");
         saveEdit("{}");
         browser.awaitText("#edit", "The value has changed");
