@@ -21,8 +21,6 @@ final class LeftoverKeys {
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long PAUSE_MILLIS = 1;
     private static final long BLOCKED_MILLIS = 50;
-    /** Deletion starts this long after a new map, so that it does not delay the clients that the migration has held. */
-    private static final long HANDOVER_MILLIS = 200;
 
     private record Waiter(BitSet slots, Runnable done) {}
 
@@ -46,7 +44,7 @@ final class LeftoverKeys {
             returned.andNot(custody.hidden().bits());
             returned.stream().forEach(slot -> deleteUntil(slot, System.nanoTime() + Long.MAX_VALUE / 2));
             pending.or(custody.obsolete().bits());
-            schedule(HANDOVER_MILLIS);
+            schedule(PAUSE_MILLIS);
         } else {
             pending.clear();
             waiters.clear();

@@ -90,14 +90,10 @@ final class MigrationTask {
     void end(boolean committed) {
         if (committed) {
             error = "";
-            // Clients are still held, and linking a string concatenation on its first use takes milliseconds.
-            StringBuilder line = new StringBuilder(toString());
-            line.append(" is committed: ").append(keysTotal).append(" keys in ");
-            line.append(instance.clock.nowMillis() - createdMillis).append(" ms");
-            if (export) {
-                line.append(", commands held for ").append(pauseMillis).append(" ms");
-            }
-            instance.log.log(Level.INFO, line.toString());
+            instance.log.log(
+                    Level.INFO,
+                    this + " is committed: " + keysTotal + " keys in " + (instance.clock.nowMillis() - createdMillis)
+                            + " ms" + (export ? ", commands held for " + pauseMillis + " ms" : ""));
         } else {
             failed("aborted by the other master, by a client or by a failover");
             instance.log.log(Level.WARNING, this + " is aborted: " + error);
