@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Warms up the JIT by running temporary in-process servers for a few seconds, so that request handling and replication
@@ -34,6 +35,9 @@ import java.util.function.Supplier;
  * instance, a temporary directory, loopback ports and a random password, and leave nothing behind. The warm-up works a
  * third of the time and sleeps for the rest, and it slows down further while other processes are busy. A failure stops only
  * the warm-up.
+ *
+ * <p>The master writes an AOF if the real server does. Replies then wait for the disk, and compiled code that has never seen
+ * them wait would be discarded at the first real write.
  */
 final class WarmUp {
 
@@ -55,6 +59,9 @@ final class WarmUp {
      * An event loop is shut down at this interval, so that the final shutdown does not deoptimize the compiled code.
      */
     private static final int ROUNDS_PER_END = 8;
+
+    /** The master fsyncs each write only in every n-th round, because the real server may use the same disk. */
+    private static final int ROUNDS_PER_FSYNC_ALWAYS = 3;
 
     private static final int KEYS = 3000;
     private static final int VALUE_BYTES = 100;
@@ -88,11 +95,13 @@ final class WarmUp {
     private final String password;
     private final Path directory;
     private final SpareCpu cpu;
+    private final @Nullable String appendFsync;
     private final Vertx vertx;
     private final List<ServerNode> nodes = new ArrayList<>();
 
-    private WarmUp(Path directory, SpareCpu cpu) {
+    private WarmUp(Path directory, SpareCpu cpu, @Nullable String appendFsync) {
         this.cpu = cpu;
+        this.appendFsync = appendFsync;
         this.directory = directory;
         log.writeTo(directory.resolve("log"));
         byte[] secret = new byte[20];
@@ -104,11 +113,12 @@ final class WarmUp {
     /**
      * Starts the warm-up on its own thread.
      *
+     * @param appendFsync the real server's fsync policy, or null if it has no AOF
      * @param progress receives the state: pending, running, then done or failed; or off if skipped
      * @param outcomeLog receives the outcome at DEBUG level
      * @return the thread; interrupt it to stop the warm-up
      */
-    static Thread begin(Consumer<String> progress, System.Logger outcomeLog) {
+    static Thread begin(@Nullable String appendFsync, Consumer<String> progress, System.Logger outcomeLog) {
         progress.accept("pending");
         return Thread.ofPlatform().daemon().name("vedette-warm-up").start(() -> {
             try {
@@ -121,7 +131,7 @@ final class WarmUp {
                 }
                 progress.accept("running");
                 long began = System.nanoTime();
-                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu);
+                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu, appendFsync);
                 progress.accept("done");
                 outcomeLog.log(
                         Level.DEBUG,
@@ -136,11 +146,11 @@ final class WarmUp {
     }
 
     /** Runs a complete warm-up. Blocks until its servers and files are gone. */
-    static void runOnce(Path temporary, SpareCpu cpu)
+    static void runOnce(Path temporary, SpareCpu cpu, @Nullable String appendFsync)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         try (WarmUpDirectory directory = WarmUpDirectory.create(temporary)) {
             cpu.await();
-            WarmUp warmUp = new WarmUp(directory.path(), cpu);
+            WarmUp warmUp = new WarmUp(directory.path(), cpu, appendFsync);
             try {
                 warmUp.play();
             } finally {
@@ -149,7 +159,7 @@ final class WarmUp {
         }
     }
 
-    private int start(String name)
+    private int start(String name, boolean appendOnly)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -163,6 +173,7 @@ final class WarmUp {
                 "masterauth " + password,
                 "dir \"" + Files.createDirectory(directory.resolve(name)) + "\"",
                 "save \"\"",
+                "appendonly " + (appendOnly ? "yes" : "no"),
                 "databases 2",
                 "loglevel warning",
                 "warm-up no",
@@ -181,9 +192,9 @@ final class WarmUp {
 
     private void play()
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
-        int masterPort = start("master");
-        int replicaPort = start("replica");
-        int otherPort = start("other");
+        int masterPort = start("master", appendFsync != null);
+        int replicaPort = start("replica", false);
+        int otherPort = start("other", false);
         EveryCommand commands = new EveryCommand(otherPort, masterPort, TIMEOUT_MILLIS, password);
         List<String> rows = EveryCommand.rows();
         RareRequests ofMaster = new RareRequests(masterPort, TIMEOUT_MILLIS, password);
@@ -194,6 +205,10 @@ final class WarmUp {
                 master.ask(set(i));
             }
             for (int round = 0; round < ROUNDS; round++) {
+                if ("always".equals(appendFsync)) {
+                    master.ask(
+                            "CONFIG SET appendfsync " + (round % ROUNDS_PER_FSYNC_ALWAYS == 0 ? "always" : "everysec"));
+                }
                 throttled(() -> {
                     replica.ask("REPLICAOF NO ONE");
                     writePipelines(master);

@@ -22,19 +22,20 @@ public final class WarmUpSwitch {
     /** Applies the directive now and after each CONFIG SET. */
     public static void install(ServerConfig config, ServerNode node, System.Logger log) {
         WarmUpSwitch warmUp = new WarmUpSwitch(node::warmUp, log);
-        warmUp.setEnabled(config.getBool("warm-up"));
+        warmUp.apply(config);
         config.onChange(
                 changed -> {
-                    warmUp.setEnabled(changed.getBool("warm-up"));
+                    warmUp.apply(changed);
                     return null;
                 },
                 "warm-up");
     }
 
-    private void setEnabled(boolean on) {
+    private void apply(ServerConfig config) {
+        boolean on = config.getBool("warm-up");
         Thread begun = thread;
         if (on && begun == null) {
-            thread = WarmUp.begin(progress, log);
+            thread = WarmUp.begin(config.getBool("appendonly") ? config.getString("appendfsync") : null, progress, log);
         } else if (!on && begun != null && begun.isAlive()) {
             begun.interrupt();
             thread = null;

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 class WarmUpIT {
@@ -22,12 +24,14 @@ class WarmUpIT {
     Path temporary;
 
     /** The warm-up throws if any of its steps fails. */
-    @Test
-    void comesToItsEndAndLeavesNothing() throws Exception {
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = "always")
+    void comesToItsEndAndLeavesNothing(String appendFsync) throws Exception {
         Path forgotten = Files.createDirectory(temporary.resolve("vedette-warm-up1"));
         Files.writeString(forgotten.resolve("log"), "of a process that was killed");
         Files.setLastModifiedTime(forgotten, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
-        WarmUp.runOnce(temporary, new SpareCpu(Path.of("/proc"), Duration.ZERO));
+        WarmUp.runOnce(temporary, new SpareCpu(Path.of("/proc"), Duration.ZERO), appendFsync);
         assertEquals(List.of(), files());
     }
 
