@@ -85,8 +85,12 @@ public sealed interface Effect {
     /** Sends PING. The reply arrives as {@link Event.Ponged}. */
     record SendPing(LinkId link) implements Effect {}
 
-    /** Sends INFO, pipelined after earlier commands. The reply arrives as {@link Event.InfoArrived}. */
-    record SendInfo(LinkId.ToNode link) implements Effect {}
+    /**
+     * Sends INFO, pipelined after earlier commands. The reply arrives as {@link Event.InfoArrived}.
+     *
+     * @param urgent a decision waits for the reply, so it may omit the sections that no decision reads
+     */
+    record SendInfo(LinkId.ToNode link, boolean urgent) implements Effect {}
 
     /** Publishes a hello on {@code __sentinel__:hello}. The reply arrives as {@link Event.HelloPublished}. */
     record PublishHello(LinkId link, Hello hello) implements Effect {}

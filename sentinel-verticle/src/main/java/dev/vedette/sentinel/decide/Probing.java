@@ -110,7 +110,7 @@ final class Probing {
         }
         if (t.at.since(node.infoMs()) > infoPeriodMs
                 && t.at.since(node.infoAskedMs()) >= Math.min(infoPeriodMs, t.rules.pingPeriodMs())) {
-            t.act(new Effect.SendInfo(id));
+            t.act(new Effect.SendInfo(id, infoPeriodMs < Math.min(URGENT_INFO_MS, t.rules.infoPeriodMs())));
             node = node.infoAsked(t.now());
         }
         if (t.at.since(node.helloMs()) > t.rules.publishPeriodMs()
@@ -202,7 +202,7 @@ final class Probing {
         if (!node.link().connected()) {
             return node;
         }
-        t.act(new Effect.SendInfo(master.linkTo(node.address())));
+        t.act(new Effect.SendInfo(master.linkTo(node.address()), true));
         return node.infoAsked(t.now());
     }
 

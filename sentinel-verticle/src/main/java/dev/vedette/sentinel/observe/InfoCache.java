@@ -6,13 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Keeps each node's last INFO for SENTINEL INFO-CACHE, and decides which sections the next one requests. During a failover, every
- * sentinel queries each node several times while clients wait. Only the first of those queries requests all sections.
+ * Keeps each node's last INFO for SENTINEL INFO-CACHE, and knows which nodes can send only some sections. During a failover, every
+ * sentinel queries each node several times while clients wait, and a whole INFO takes the node several times as long.
  */
 final class InfoCache {
 
@@ -20,7 +19,6 @@ final class InfoCache {
     private static final List<String> MONITORED =
             List.of("server", "persistence", "replication", "cluster", "keyspace");
 
-    private static final long WHOLE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** INFO accepts several sections since Redis 7.0. */
     private static final Pattern SEVERAL_SECTIONS = Pattern.compile("\nredis_version:([7-9]|\\d\\d+)\\.");
 
@@ -28,32 +26,28 @@ final class InfoCache {
 
     private static final class Node {
         private final String whole;
-        private final long wholeNanos;
         private String partial = "";
         private boolean acceptsSections;
 
-        Node(String whole, long wholeNanos) {
+        Node(String whole) {
             this.whole = whole;
-            this.wholeNanos = wholeNanos;
             acceptsSections = SEVERAL_SECTIONS.matcher(whole).find();
         }
     }
 
     private final Map<LinkId.ToNode, Node> nodes = new HashMap<>();
 
-    /** Returns the arguments of the next INFO; none requests the default sections. */
-    List<String> sectionsToRequest(LinkId.ToNode link, long nowNanos) {
+    /** Returns the arguments of the shortest sufficient INFO; none requests the default sections. */
+    List<String> monitoredSections(LinkId.ToNode link) {
         Node node = nodes.get(link);
-        return node != null && node.acceptsSections && nowNanos - node.wholeNanos < WHOLE_INTERVAL_NANOS
-                ? MONITORED
-                : List.of();
+        return node != null && node.acceptsSections ? MONITORED : List.of();
     }
 
     /** Stores the reply to an INFO with these arguments. */
-    void received(LinkId.ToNode link, List<String> sections, String text, long nowNanos) {
+    void received(LinkId.ToNode link, List<String> sections, String text) {
         Node node = nodes.get(link);
         if (node == null || sections.isEmpty()) {
-            nodes.put(link, new Node(text, nowNanos));
+            nodes.put(link, new Node(text));
         } else {
             node.partial = text;
         }

@@ -231,21 +231,22 @@ public final class Links {
      * Sends INFO and raises {@link Event.InfoArrived} for the reply.
      *
      * @param believed the role to assume if the reply has no role field
+     * @param urgent whether to request only the sections that this sentinel reads
      */
-    public void info(LinkId.ToNode link, Info.Role believed) {
-        List<String> sections = lastInfo.sectionsToRequest(link, System.nanoTime());
+    public void info(LinkId.ToNode link, Info.Role believed, boolean urgent) {
+        List<String> sections = urgent ? lastInfo.monitoredSections(link) : List.of();
         send(
                 link,
                 reply -> {
                     if (reply instanceof Reply.Bulk || reply instanceof Reply.Verbatim) {
                         String text = String.valueOf(reply.byteText());
-                        lastInfo.received(link, sections, text, System.nanoTime());
+                        lastInfo.received(link, sections, text);
                         infoListener.accept(link, text);
                         hosts.resolved(InfoReader.read(text, believed))
                                 .onSuccess(info -> events.accept(at -> new Event.InfoArrived(at, link, info)));
                     } else if (!sections.isEmpty()) {
                         lastInfo.sectionsRefused(link);
-                        info(link, believed);
+                        info(link, believed, false);
                     }
                 },
                 "INFO",

@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InfoCacheTest {
 
     private static final LinkId.ToNode NODE = new LinkId.ToNode("m", Address.of("127.0.0.1", 6379));
-    private static final long SECOND = 1_000_000_000;
 
     private final InfoCache cache = new InfoCache();
 
@@ -26,34 +25,32 @@ class InfoCacheTest {
     @ParameterizedTest
     @CsvSource({"2.8.7,false", "6.2.17,false", "7.0.0,true", "8.8.0,true", "10.1.0,true"})
     void requestsSectionsOnlyFromAServerThatAcceptsSeveral(String version, boolean accepts) {
-        assertEquals(List.of(), cache.sectionsToRequest(NODE, 0));
-        cache.received(NODE, List.of(), info(version, "slave"), 0);
-        assertEquals(accepts, cache.sectionsToRequest(NODE, 1).contains("replication"));
+        assertEquals(List.of(), cache.monitoredSections(NODE));
+        cache.received(NODE, List.of(), info(version, "slave"));
+        assertEquals(accepts, cache.monitoredSections(NODE).contains("replication"));
     }
 
     @Test
-    void aPartialReplyUpdatesItsSectionsAndDoesNotPostponeTheNextWholeOne() {
-        cache.received(NODE, List.of(), info("7.4.1", "slave"), 0);
-        List<String> sections = cache.sectionsToRequest(NODE, SECOND - 1);
-        cache.received(
-                NODE, sections, info("7.4.1", "master").replace("# Memory\r\nused_memory:5\r\n\r\n", ""), SECOND - 1);
+    void aPartialReplyUpdatesItsSectionsUntilTheNextWholeOne() {
+        cache.received(NODE, List.of(), info("7.4.1", "slave"));
+        List<String> sections = cache.monitoredSections(NODE);
+        cache.received(NODE, sections, info("7.4.1", "master").replace("# Memory\r\nused_memory:5\r\n\r\n", ""));
         assertEquals(Optional.of(info("7.4.1", "master")), cache.text(NODE));
-        assertEquals(List.of(), cache.sectionsToRequest(NODE, SECOND));
 
-        cache.received(NODE, List.of(), info("7.4.1", "slave"), SECOND);
+        cache.received(NODE, List.of(), info("7.4.1", "slave"));
         assertEquals(Optional.of(info("7.4.1", "slave")), cache.text(NODE));
     }
 
     @Test
     void aRefusalIsFollowedByAWholeRequest() {
-        cache.received(NODE, List.of(), info("7.4.1", "slave"), 0);
+        cache.received(NODE, List.of(), info("7.4.1", "slave"));
         cache.sectionsRefused(NODE);
-        assertEquals(List.of(), cache.sectionsToRequest(NODE, 1));
+        assertEquals(List.of(), cache.monitoredSections(NODE));
     }
 
     @Test
     void forgetsNodesThatAreNoLongerMonitored() {
-        cache.received(NODE, List.of(), info("7.4.1", "slave"), 0);
+        cache.received(NODE, List.of(), info("7.4.1", "slave"));
         cache.retain(_ -> false);
         assertTrue(cache.text(NODE).isEmpty());
     }

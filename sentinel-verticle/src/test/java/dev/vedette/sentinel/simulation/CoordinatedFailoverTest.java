@@ -54,6 +54,19 @@ class CoordinatedFailoverTest {
     }
 
     @Test
+    void onlyThePeriodicQueriesRequestAllOfInfo() {
+        SimSentinel follower = cluster.sentinel(2);
+        int before = follower.wholeInfos;
+        assertEquals(new Effect.Outcome.Ok(), request());
+        cluster.run(300);
+        assertEquals(6380, cluster.master(2).node().address().port());
+        assertEquals(before, follower.wholeInfos);
+
+        cluster.run(11_000);
+        assertTrue(follower.wholeInfos >= before + 3, "each node's INFO is refreshed");
+    }
+
+    @Test
     void abortsWithoutAMajority() {
         cluster.sentinel(2).crash();
         cluster.sentinel(3).crash();

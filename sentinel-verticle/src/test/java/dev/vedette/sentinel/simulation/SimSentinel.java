@@ -67,6 +67,8 @@ final class SimSentinel {
     /** The effects of the last step. */
     List<Effect> lastEffects = List.of();
 
+    int wholeInfos;
+
     /** The number of effects to run before crashing, in the next step that writes to disk; -1 for no crash. */
     private int crashAfterEffects = -1;
 
@@ -251,7 +253,10 @@ final class SimSentinel {
             case Effect.Connect e -> connect(e);
             case Effect.Disconnect e -> connections.remove(new Key(e.link(), e.channel()));
             case Effect.SendPing e -> ping(e.link());
-            case Effect.SendInfo e -> info(e.link());
+            case Effect.SendInfo e -> {
+                wholeInfos += e.urgent() ? 0 : 1;
+                info(e.link());
+            }
             case Effect.PublishHello e -> publish(e.link(), e.hello());
             case Effect.AskMasterDown e -> ask(e);
             case Effect.CastBallot e ->
