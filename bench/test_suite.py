@@ -69,16 +69,19 @@ class SelectionTest(unittest.TestCase):
 
 
 class WarmUpTest(unittest.TestCase):
-    def runs(self, compiled_seconds: list[float], enabled: bool = True) -> int:
+    def runs(self, compiled_seconds: list[float], enabled: bool = True, earlier: float = 1) -> int:
         """Returns the number of runs, if each run causes this much compilation."""
-        totals, load = [0.0], mock.Mock()
+        totals, load = [earlier], mock.Mock()
         load.side_effect = lambda: totals.append(totals[-1] + compiled_seconds[len(totals) - 1])
-        with mock.patch.object(jit, "compiler_seconds", side_effect=lambda _: totals[-1]), mock.patch.object(jit, "await_compilers"):
+        with mock.patch.object(jit, "compiler_seconds", side_effect=lambda _: totals[-1]), mock.patch.object(jit, "await_idle"):
             self.assertEqual(jit.repeat_until_compiled([], load, enabled), load.call_count)
         return load.call_count
 
-    def test_the_load_repeats_until_a_run_compiles_nothing(self) -> None:
-        self.assertEqual([1, 3, jit.ROUNDS_MAX], [self.runs([0]), self.runs([100, 100, 0]), self.runs([100] * 50)])
+    def test_the_load_repeats_until_two_runs_in_a_row_compile_nothing(self) -> None:
+        self.assertEqual([2, 5, jit.ROUNDS_MAX], [self.runs([0, 0]), self.runs([100, 0, 100, 0, 0]), self.runs([100] * 50)])
+
+    def test_a_server_without_compilers_runs_it_once(self) -> None:
+        self.assertEqual(1, self.runs([0], earlier=0))
 
     def test_a_smoke_test_runs_it_once(self) -> None:
         self.assertEqual(1, self.runs([100], enabled=False))

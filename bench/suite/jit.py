@@ -8,10 +8,12 @@ import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
-ROUNDS_MAX = 8
-WAIT_SECONDS_MAX = 3
-SAMPLE_SECONDS = 0.1
+ROUNDS_MAX = 12
+QUIET_ROUNDS = 2  # code that runs once per batch becomes hot long after the rest, often after a quiet round
+WAIT_SECONDS_MAX = 5
+SAMPLE_SECONDS = 0.05
 QUIET_SHARE = 0.1  # of one core
+IDLE_SHARE = 0.2
 METHOD = "Unmeasured rounds run first, until Vedette's JIT compilers are nearly idle."
 
 
@@ -25,22 +27,28 @@ def compiler_seconds(pids: Iterable[int]) -> float:
     return nanoseconds / 1e9
 
 
-def await_compilers(pids: list[int]) -> None:
-    """Lets the compilers finish their queues, which they do slowly while a load takes the cores."""
+def await_idle(cpu_seconds: Callable[[], float]) -> None:
+    """Waits briefly until a CPU time has nearly stopped growing."""
     deadline = time.monotonic() + WAIT_SECONDS_MAX
     while time.monotonic() < deadline:
-        before = compiler_seconds(pids)
+        before = cpu_seconds()
         time.sleep(SAMPLE_SECONDS)
-        if compiler_seconds(pids) - before < QUIET_SHARE * SAMPLE_SECONDS:
+        if cpu_seconds() - before < IDLE_SHARE * SAMPLE_SECONDS:
             return
 
 
 def repeat_until_compiled(pids: list[int], load: Callable[[], object], enabled: bool = True) -> int:
-    """Runs the load until a run causes almost no compilation, or only once if not enabled. Returns the number of runs."""
+    """Runs the load until consecutive runs cause almost no compilation, or only once if not enabled. Returns the number of runs."""
+    quiet = 0
     for runs in range(1, ROUNDS_MAX + 1):
         before, began = compiler_seconds(pids), time.monotonic()
         load()
-        if not enabled or compiler_seconds(pids) - before < QUIET_SHARE * (time.monotonic() - began):
+        if not enabled or not before:
             break
-        await_compilers(pids)
+        elapsed = time.monotonic() - began
+        # The compilers have a low priority, so most of what a load has queued runs after it.
+        await_idle(lambda: compiler_seconds(pids))
+        quiet = quiet + 1 if compiler_seconds(pids) - before < QUIET_SHARE * elapsed else 0
+        if quiet == QUIET_ROUNDS:
+            break
     return runs

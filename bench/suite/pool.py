@@ -1,16 +1,13 @@
 """Server processes that the sections of a run share, because each Vedette process needs over 20 seconds to warm up."""
 import contextlib
-import time
 from collections.abc import Sequence
 
 import servers
 
+from . import jit
 from .programs import Program
 
 OPTIONS = ["--repl-diskless-sync-delay", "0", "--auto-aof-rewrite-percentage", "0"]
-IDLE_SAMPLE_SECONDS = 0.05
-IDLE_CPU_SHARE = 0.2
-IDLE_WAIT_SECONDS = 5
 
 
 class Pool:
@@ -42,13 +39,7 @@ class Pool:
 
     def await_idle(self) -> None:
         """Waits briefly for background work, such as JIT compilation, that would take CPU time from the next server's round."""
-        everyone = [server for group in self.running for server in group]
-        deadline = time.monotonic() + IDLE_WAIT_SECONDS
-        while time.monotonic() < deadline:
-            before = sum(server.cpu_seconds() for server in everyone)
-            time.sleep(IDLE_SAMPLE_SECONDS)
-            if sum(server.cpu_seconds() for server in everyone) - before < IDLE_CPU_SHARE * IDLE_SAMPLE_SECONDS:
-                return
+        jit.await_idle(lambda: sum(server.cpu_seconds() for group in self.running for server in group))
 
     def close(self) -> None:
         self.running = []

@@ -130,12 +130,12 @@ def measure(cases: Sequence[str], plan: Plan, pool: Pool, results: Results) -> N
                 run(workload, group, 16, plan.requests(max(workload.requests.values()), 16), keys)
             for case, depth in depths.items():
                 count = plan.requests(workload.requests[depth], depth)
-                loads = [functools.partial(run, workload, group, depth, count, keys) for group in groups]
-                runs = [jit.repeat_until_compiled([server.process.pid for server in group], load, plan.warm_up)
-                        for group, load in zip(groups, loads)]
-                for load, done in zip(loads, runs):
-                    for _ in range(max(runs) - done):
-                        load()
+                runs = [jit.repeat_until_compiled([server.process.pid for server in group],
+                                                  functools.partial(run, workload, group, depth, count, keys), plan.warm_up)
+                        for group in groups]
+                for group, done in zip(groups, runs):
+                    if done < max(runs):
+                        run(workload, group, 16, (max(runs) - done) * count, keys)
                 for group in turns(groups, plan.rounds):
                     pool.await_idle()
                     metrics = run(workload, group, depth, count, keys)
