@@ -28,7 +28,7 @@ Measures Vedette beside its peers, by default Valkey 9.1 and Redis 8.8. `bench/r
 options. `make bench-BENCHMARK ARGS="..."` is equivalent. Durations are for two cores.
 
 The suite: memory, commands, workloads, lua, latency, failover, quorum and cluster, beside all peers in one run
-  quick             The headline cases in three short rounds; under 10 min. --all takes 25 min; --only selects cases
+  quick             The headline cases in three short rounds; under 10 min. --all takes 30 min; --only selects cases
   summary           All cases in five longer rounds; 1 h. --publish also writes the results page
   page FILE...      Write the results page and the README's figures from the JSON results of one commit
 
