@@ -15,6 +15,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -42,6 +45,9 @@ final class ServerRun implements Runner.Run {
     private final Vertx vertx;
     private final ServerNode node;
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
+    private final int port;
+    /** False once the port is closed, or if the start failed, perhaps because another server has the port. */
+    private volatile boolean mayListen = true;
 
     private ServerRun(Path home, List<String> arguments, AtomicBoolean exiting)
             throws IOException, FatalConfigException {
@@ -53,6 +59,7 @@ final class ServerRun implements Runner.Run {
         if (config.getBool("cluster-enabled")) {
             throw new IllegalArgumentException("A cluster node needs a process");
         }
+        port = config.getInt("port");
         log.configure(config::getString);
         log.writeTo(home.resolve("log"));
         vertx = NodeVertx.start(1, log)
@@ -100,6 +107,7 @@ final class ServerRun implements Runner.Run {
         // Starts the event loop's thread from this one.
         vertx.runOnContext(_ -> node.start().onFailure(cause -> {
             if (!exiting.get()) {
+                mayListen = false;
                 log.log(Level.WARNING, "The server cannot start", cause);
                 exit(1);
             }
@@ -135,6 +143,24 @@ final class ServerRun implements Runner.Run {
 
     @Override
     public int awaitExit() {
+        int exitStatus = awaitThreads();
+        if (mayListen && port != 0) {
+            // The kernel tears an io_uring down in the background, and keeps its listening socket until then.
+            Eventually.equal("the port is open", false, this::acceptsConnections);
+            mayListen = false;
+        }
+        return exitStatus;
+    }
+
+    private boolean acceptsConnections() throws IOException {
+        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return true;
+        } catch (ConnectException refused) {
+            return false;
+        }
+    }
+
+    private int awaitThreads() {
         Eventually.equal("the server's exit", true, status::isDone);
         Eventually.equal("the list of the server's threads", List.of(), this::fileThreads);
         LogWriter.flush();
@@ -157,6 +183,6 @@ final class ServerRun implements Runner.Run {
         } catch (RejectedExecutionException exited) {
             // The event loop has already terminated.
         }
-        awaitExit();
+        awaitThreads();
     }
 }
