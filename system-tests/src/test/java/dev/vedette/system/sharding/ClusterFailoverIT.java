@@ -135,10 +135,12 @@ class ClusterFailoverIT {
                             2,
                             nodes.stream().map(ShardedCluster::address).toList())
                     .output();
-            reply(first, "EVAL", "for i = 1, 1000 do redis.call('SET', '{filler}' .. i, i) end", "1", "{filler}");
+            // At 30 ms per key, the load outlasts any wait, until the test removes the delay.
+            String fill = "for i = 1, 10000 do redis.call('SET', '{filler}' .. i, i) end return redis.call('PING')";
+            assertEquals("PONG", reply(first, "EVAL", fill, "1", "{filler}"));
             assertEquals("OK", reply(first, "SET", KEY, "a"));
             third.awaitSynced(first);
-            reply(third, "SAVE");
+            assertEquals("OK", reply(third, "SAVE"));
             third.signal("KILL");
             third.start("--key-load-delay", "30000", "--loading-process-events-interval-bytes", "1024");
             third.awaitInfo("persistence", "loading", "1");
@@ -148,6 +150,8 @@ class ClusterFailoverIT {
             Eventually.equal("the health after loading", "online", () -> health(first, third));
             second.awaitSynced(first);
             third.awaitSynced(first);
+            // FORCE needs the restarted node's vote, and its voter starts later than its store.
+            awaitVoters(third, 3);
 
             first.signal("STOP");
             promote(second, "FORCE");
@@ -252,9 +256,10 @@ class ClusterFailoverIT {
 
     private static void awaitVoters(Node node, int count) {
         Eventually.match(
-                count + " voters",
+                count + " responsive voters",
                 () -> reply(node, "CLUSTER", "VOTERS"),
                 status -> status.contains("status:ok")
+                        && status.contains("unresponsive:\r\n")
                         && status.lines()
                                 .anyMatch(line -> line.startsWith("voters:") && line.split(" ", -1).length == count));
     }
