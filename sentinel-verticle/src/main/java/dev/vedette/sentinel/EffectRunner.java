@@ -76,7 +76,8 @@ final class EffectRunner {
             case Effect.Connect connect -> links.connect(connect.link(), connect.address(), connect.channel());
             case Effect.Disconnect gone -> links.disconnect(gone.link(), gone.channel());
             case Effect.SendPing ping -> links.ping(ping.link());
-            case Effect.SendInfo info -> links.info(info.link(), believedRole(info.link()), info.urgent());
+            case Effect.SendInfo info when info.brief() -> links.briefInfo(info.link(), believedRole(info.link()));
+            case Effect.SendInfo info -> links.info(info.link(), believedRole(info.link()));
             case Effect.PublishHello publish -> publish(publish.link(), publish.hello());
             case Effect.AskMasterDown ask ->
                 links.askMasterDown(

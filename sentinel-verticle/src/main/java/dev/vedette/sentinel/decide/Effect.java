@@ -88,9 +88,14 @@ public sealed interface Effect {
     /**
      * Sends INFO, pipelined after earlier commands. The reply arrives as {@link Event.InfoArrived}.
      *
-     * @param urgent a decision waits for the reply, so it may omit the sections that no decision reads
+     * @param brief whether the reply may omit the sections that no decision reads, because a decision waits for it
      */
-    record SendInfo(LinkId.ToNode link, boolean urgent) implements Effect {}
+    record SendInfo(LinkId.ToNode link, boolean brief) implements Effect {
+        /** Requests the default sections. */
+        public SendInfo(LinkId.ToNode link) {
+            this(link, false);
+        }
+    }
 
     /** Publishes a hello on {@code __sentinel__:hello}. The reply arrives as {@link Event.HelloPublished}. */
     record PublishHello(LinkId link, Hello hello) implements Effect {}

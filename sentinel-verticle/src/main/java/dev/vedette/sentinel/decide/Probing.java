@@ -110,7 +110,8 @@ final class Probing {
         }
         if (t.at.since(node.infoMs()) > infoPeriodMs
                 && t.at.since(node.infoAskedMs()) >= Math.min(infoPeriodMs, t.rules.pingPeriodMs())) {
-            t.act(new Effect.SendInfo(id, infoPeriodMs < Math.min(URGENT_INFO_MS, t.rules.infoPeriodMs())));
+            boolean awaited = infoPeriodMs == EAGER_INFO_MS;
+            t.act(new Effect.SendInfo(id, awaited));
             node = node.infoAsked(t.now());
         }
         if (t.at.since(node.helloMs()) > t.rules.publishPeriodMs()

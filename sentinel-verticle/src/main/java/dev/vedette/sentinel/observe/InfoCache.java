@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -19,6 +20,12 @@ final class InfoCache {
     private static final List<String> MONITORED =
             List.of("server", "persistence", "replication", "cluster", "keyspace");
 
+    /**
+     * Every reply restarts the INFO period, so frequent brief queries would postpone the whole one for ever. The limit is well above
+     * that period, so that a failover normally finds a recent whole reply.
+     */
+    private static final long WHOLE_AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
     /** INFO accepts several sections since Redis 7.0. */
     private static final Pattern SEVERAL_SECTIONS = Pattern.compile("\nredis_version:([7-9]|\\d\\d+)\\.");
 
@@ -26,11 +33,13 @@ final class InfoCache {
 
     private static final class Node {
         private final String whole;
+        private final long wholeNanos;
         private String partial = "";
         private boolean acceptsSections;
 
-        Node(String whole) {
+        Node(String whole, long wholeNanos) {
             this.whole = whole;
+            this.wholeNanos = wholeNanos;
             acceptsSections = SEVERAL_SECTIONS.matcher(whole).find();
         }
     }
@@ -38,16 +47,18 @@ final class InfoCache {
     private final Map<LinkId.ToNode, Node> nodes = new HashMap<>();
 
     /** Returns the arguments of the shortest sufficient INFO; none requests the default sections. */
-    List<String> monitoredSections(LinkId.ToNode link) {
+    List<String> monitoredSections(LinkId.ToNode link, long nowNanos) {
         Node node = nodes.get(link);
-        return node != null && node.acceptsSections ? MONITORED : List.of();
+        return node != null && node.acceptsSections && nowNanos - node.wholeNanos < WHOLE_AGE_NANOS_MAX
+                ? MONITORED
+                : List.of();
     }
 
     /** Stores the reply to an INFO with these arguments. */
-    void received(LinkId.ToNode link, List<String> sections, String text) {
+    void received(LinkId.ToNode link, List<String> sections, String text, long nowNanos) {
         Node node = nodes.get(link);
         if (node == null || sections.isEmpty()) {
-            nodes.put(link, new Node(text));
+            nodes.put(link, new Node(text, nowNanos));
         } else {
             node.partial = text;
         }

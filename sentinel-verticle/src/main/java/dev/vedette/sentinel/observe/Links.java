@@ -231,22 +231,29 @@ public final class Links {
      * Sends INFO and raises {@link Event.InfoArrived} for the reply.
      *
      * @param believed the role to assume if the reply has no role field
-     * @param urgent whether to request only the sections that this sentinel reads
      */
-    public void info(LinkId.ToNode link, Info.Role believed, boolean urgent) {
-        List<String> sections = urgent ? lastInfo.monitoredSections(link) : List.of();
+    public void info(LinkId.ToNode link, Info.Role believed) {
+        info(link, believed, List.of());
+    }
+
+    /** Like {@link #info(LinkId.ToNode, Info.Role)}, but may request only the sections that this sentinel reads. */
+    public void briefInfo(LinkId.ToNode link, Info.Role believed) {
+        info(link, believed, lastInfo.monitoredSections(link, System.nanoTime()));
+    }
+
+    private void info(LinkId.ToNode link, Info.Role believed, List<String> sections) {
         send(
                 link,
                 reply -> {
                     if (reply instanceof Reply.Bulk || reply instanceof Reply.Verbatim) {
                         String text = String.valueOf(reply.byteText());
-                        lastInfo.received(link, sections, text);
+                        lastInfo.received(link, sections, text, System.nanoTime());
                         infoListener.accept(link, text);
                         hosts.resolved(InfoReader.read(text, believed))
                                 .onSuccess(info -> events.accept(at -> new Event.InfoArrived(at, link, info)));
                     } else if (!sections.isEmpty()) {
                         lastInfo.sectionsRefused(link);
-                        info(link, believed, false);
+                        info(link, believed);
                     }
                 },
                 "INFO",

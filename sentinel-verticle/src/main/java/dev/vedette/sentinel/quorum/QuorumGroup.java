@@ -187,7 +187,7 @@ final class QuorumGroup implements Monitor, RespTransport.Routes {
             discoveryDueMs = loop.nowMs() + DISCOVERY_MS;
             LinkId.ToNode link = views.master().linkTo(views.master().node().address());
             if (environment.links().pendingCommands(link) <= 1) {
-                environment.links().info(link, Info.Role.MASTER, true);
+                environment.links().briefInfo(link, Info.Role.MASTER);
             }
         }
     }

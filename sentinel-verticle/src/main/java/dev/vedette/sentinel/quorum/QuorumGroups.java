@@ -141,7 +141,7 @@ public final class QuorumGroups {
         QuorumGroup group = groups.get(name);
         if (group == null || !group.mode.isActive()) {
             // The peer may have seen the mode first.
-            environment.links().info(master.linkTo(master.node().address()), Info.Role.MASTER, true);
+            environment.links().briefInfo(master.linkTo(master.node().address()), Info.Role.MASTER);
             return Future.failedFuture("This master is not in quorum mode");
         }
         return group.receive(topic, body);

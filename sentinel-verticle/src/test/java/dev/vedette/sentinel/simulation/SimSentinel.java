@@ -254,7 +254,7 @@ final class SimSentinel {
             case Effect.Disconnect e -> connections.remove(new Key(e.link(), e.channel()));
             case Effect.SendPing e -> ping(e.link());
             case Effect.SendInfo e -> {
-                wholeInfos += e.urgent() ? 0 : 1;
+                wholeInfos += e.brief() ? 0 : 1;
                 info(e.link());
             }
             case Effect.PublishHello e -> publish(e.link(), e.hello());
