@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Warms up the JIT by running temporary in-process servers for a few seconds, so that request handling and replication
@@ -40,6 +39,21 @@ import org.jspecify.annotations.Nullable;
  * them wait would be discarded at the first real write.
  */
 final class WarmUp {
+
+    /** What a reply to a write waits for. Each case takes another path through the compiled code. */
+    enum Aof {
+        NONE,
+        /** {@code appendfsync everysec} or {@code no}: replies wait for the write, but not for an fsync. */
+        WRITE,
+        FSYNC_ALWAYS;
+
+        static Aof of(ServerConfig config) {
+            if (!config.getBool("appendonly")) {
+                return NONE;
+            }
+            return config.getString("appendfsync").equals("always") ? FSYNC_ALWAYS : WRITE;
+        }
+    }
 
     /** True during an AOT cache training run, which needs no delay or throttling. */
     private static final boolean TRAINING = Boolean.getBoolean("vedette.training");
@@ -95,13 +109,13 @@ final class WarmUp {
     private final String password;
     private final Path directory;
     private final SpareCpu cpu;
-    private final @Nullable String appendFsync;
+    private final Aof aof;
     private final Vertx vertx;
     private final List<ServerNode> nodes = new ArrayList<>();
 
-    private WarmUp(Path directory, SpareCpu cpu, @Nullable String appendFsync) {
+    private WarmUp(Path directory, SpareCpu cpu, Aof aof) {
         this.cpu = cpu;
-        this.appendFsync = appendFsync;
+        this.aof = aof;
         this.directory = directory;
         log.writeTo(directory.resolve("log"));
         byte[] secret = new byte[20];
@@ -113,12 +127,12 @@ final class WarmUp {
     /**
      * Starts the warm-up on its own thread.
      *
-     * @param appendFsync the real server's fsync policy, or null if it has no AOF
+     * @param aof the real server's use of the AOF
      * @param progress receives the state: pending, running, then done or failed; or off if skipped
      * @param outcomeLog receives the outcome at DEBUG level
      * @return the thread; interrupt it to stop the warm-up
      */
-    static Thread begin(@Nullable String appendFsync, Consumer<String> progress, System.Logger outcomeLog) {
+    static Thread begin(Aof aof, Consumer<String> progress, System.Logger outcomeLog) {
         progress.accept("pending");
         return Thread.ofPlatform().daemon().name("vedette-warm-up").start(() -> {
             try {
@@ -131,7 +145,7 @@ final class WarmUp {
                 }
                 progress.accept("running");
                 long began = System.nanoTime();
-                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu, appendFsync);
+                runOnce(Path.of(System.getProperty("java.io.tmpdir")), cpu, aof);
                 progress.accept("done");
                 outcomeLog.log(
                         Level.DEBUG,
@@ -146,11 +160,11 @@ final class WarmUp {
     }
 
     /** Runs a complete warm-up. Blocks until its servers and files are gone. */
-    static void runOnce(Path temporary, SpareCpu cpu, @Nullable String appendFsync)
+    static void runOnce(Path temporary, SpareCpu cpu, Aof aof)
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
         try (WarmUpDirectory directory = WarmUpDirectory.create(temporary)) {
             cpu.await();
-            WarmUp warmUp = new WarmUp(directory.path(), cpu, appendFsync);
+            WarmUp warmUp = new WarmUp(directory.path(), cpu, aof);
             try {
                 warmUp.play();
             } finally {
@@ -192,7 +206,7 @@ final class WarmUp {
 
     private void play()
             throws IOException, FatalConfigException, ExecutionException, TimeoutException, InterruptedException {
-        int masterPort = start("master", appendFsync != null);
+        int masterPort = start("master", aof != Aof.NONE);
         int replicaPort = start("replica", false);
         int otherPort = start("other", false);
         EveryCommand commands = new EveryCommand(otherPort, masterPort, TIMEOUT_MILLIS, password);
@@ -205,7 +219,7 @@ final class WarmUp {
                 master.ask(set(i));
             }
             for (int round = 0; round < ROUNDS; round++) {
-                if ("always".equals(appendFsync)) {
+                if (aof == Aof.FSYNC_ALWAYS) {
                     master.ask(
                             "CONFIG SET appendfsync " + (round % ROUNDS_PER_FSYNC_ALWAYS == 0 ? "always" : "everysec"));
                 }

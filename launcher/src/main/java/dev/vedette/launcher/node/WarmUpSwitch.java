@@ -35,7 +35,7 @@ public final class WarmUpSwitch {
         boolean on = config.getBool("warm-up");
         Thread begun = thread;
         if (on && begun == null) {
-            thread = WarmUp.begin(config.getBool("appendonly") ? config.getString("appendfsync") : null, progress, log);
+            thread = WarmUp.begin(WarmUp.Aof.of(config), progress, log);
         } else if (!on && begun != null && begun.isAlive()) {
             begun.interrupt();
             thread = null;

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.NullSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 class WarmUpIT {
@@ -25,13 +24,12 @@ class WarmUpIT {
 
     /** The warm-up throws if any of its steps fails. */
     @ParameterizedTest
-    @NullSource
-    @ValueSource(strings = "always")
-    void comesToItsEndAndLeavesNothing(String appendFsync) throws Exception {
+    @EnumSource(names = {"NONE", "FSYNC_ALWAYS"})
+    void comesToItsEndAndLeavesNothing(WarmUp.Aof aof) throws Exception {
         Path forgotten = Files.createDirectory(temporary.resolve("vedette-warm-up1"));
         Files.writeString(forgotten.resolve("log"), "of a process that was killed");
         Files.setLastModifiedTime(forgotten, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
-        WarmUp.runOnce(temporary, new SpareCpu(Path.of("/proc"), Duration.ZERO), appendFsync);
+        WarmUp.runOnce(temporary, new SpareCpu(Path.of("/proc"), Duration.ZERO), aof);
         assertEquals(List.of(), files());
     }
 
