@@ -1,7 +1,10 @@
 package dev.vedette.testkit;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -47,6 +50,11 @@ public final class Ports {
         } catch (IOException taken) {
             return false;
         }
+    }
+
+    /** Asserts that the port refuses connections on loopback. */
+    public static void assertClosed(int port) {
+        assertThrows(ConnectException.class, () -> new TestClient(port).close(), "port " + port + " is open");
     }
 
     /** Returns a port that no other caller gets. */

@@ -2,7 +2,6 @@ package dev.vedette.system.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.launcher.family.FamilyPlan;
@@ -14,7 +13,6 @@ import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +78,7 @@ class DemoIT {
         assertTrue(demo.out().endsWith("All stopped. Configuration, data and logs are in " + plan.directory() + "\n"));
         assertEquals("", demo.err());
         for (Node node : plan.nodes()) {
-            assertThrows(ConnectException.class, () -> new TestClient(node.port()).close(), node + " still listens");
+            Ports.assertClosed(node.port());
         }
     }
 

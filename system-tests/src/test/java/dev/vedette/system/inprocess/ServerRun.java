@@ -8,6 +8,7 @@ import dev.vedette.launcher.node.ServerNode;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Runner;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -15,9 +16,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -146,18 +144,10 @@ final class ServerRun implements Runner.Run {
         int exitStatus = awaitThreads();
         if (mayListen && port != 0) {
             // The kernel tears an io_uring down in the background, and keeps its listening socket until then.
-            Eventually.equal("the port is open", false, this::acceptsConnections);
+            Eventually.holds("the port is closed", () -> Ports.assertClosed(port));
             mayListen = false;
         }
         return exitStatus;
-    }
-
-    private boolean acceptsConnections() throws IOException {
-        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            return true;
-        } catch (ConnectException refused) {
-            return false;
-        }
     }
 
     private int awaitThreads() {

@@ -1,7 +1,6 @@
 package dev.vedette.system.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
@@ -10,7 +9,6 @@ import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Servers;
 import dev.vedette.testkit.TestClient;
-import java.net.ConnectException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,10 +29,7 @@ class ListeningIT {
                 assertEquals("PONG", TestClient.text(server.port(), "PING"));
 
                 client.text("CONFIG", "SET", "bind", "");
-                Eventually.holds(
-                        "nobody can connect",
-                        () -> assertThrows(
-                                ConnectException.class, () -> server.connect().close()));
+                Eventually.holds("nobody can connect", () -> Ports.assertClosed(server.port()));
 
                 client.text("CONFIG", "SET", "bind", "127.0.0.1");
                 int other = Ports.reserve();
