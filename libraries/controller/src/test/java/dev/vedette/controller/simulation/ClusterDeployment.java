@@ -36,6 +36,9 @@ final class ClusterDeployment extends Deployment {
                         .map(server -> join(server, servers.get(servers.indexOf(server) % 2)))
                         .toList())
                 .map("OK"));
+        if (!world.ledger.map.hasAllVoters()) {
+            throw new AssertionError("CLUSTER MEET has replied before the voters were added");
+        }
     }
 
     @Override

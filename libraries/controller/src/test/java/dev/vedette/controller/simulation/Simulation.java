@@ -39,8 +39,6 @@ public final class Simulation {
         deployment.create();
         deployment.runClients();
         deployment.requireAllInSync();
-        world.require(
-                "all voters are added", () -> deployment instanceof GroupDeployment || world.ledger.map.hasAllVoters());
         world.run(600);
         deployment.requireWrites("in a new deployment");
         if (world.transcript.stream().anyMatch(line -> line.contains("RECOVER-"))) {
