@@ -19,8 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The control plane of cluster mode, with real servers. */
+@Isolated("up to six servers; starved voters keep losing their leader")
 class ClusterFailoverIT {
 
     /** A key in slot 0. */
@@ -34,7 +36,7 @@ class ClusterFailoverIT {
             List<Node> nodes = cluster.create(3, 1);
             Node master = nodes.getFirst();
             Node replica = replicaOf(master, nodes);
-            assertEquals("5", nodes.getLast().info("cluster", "cluster_voters"));
+            nodes.getLast().awaitInfo("cluster", "cluster_voters", "5");
             try (TestClient client = master.connect()) {
                 client.call("SET", KEY, "a");
                 assertEquals("1", client.text("WAIT", "1", "60000"));
