@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.BindException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -20,7 +19,7 @@ class PortsTest {
         int port = Ports.reserve();
         InetAddress here = InetAddress.getLoopbackAddress();
         for (int start = 0; start < 3; start++) {
-            assertThrows(ConnectException.class, () -> new Socket(here, port).close());
+            Ports.assertClosed(port);
             try (ServerSocket server = new ServerSocket(port, 1, start == 0 ? null : here);
                     Socket client = new Socket(here, port);
                     Socket accepted = server.accept()) {

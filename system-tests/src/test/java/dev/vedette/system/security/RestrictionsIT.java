@@ -246,7 +246,7 @@ class RestrictionsIT {
         nodes.server("metrics-port " + port, "metrics-bind 127.0.0.2");
         Eventually.holds(
                 "the metrics port is open", () -> new Socket(InetAddress.ofLiteral("127.0.0.2"), port).close());
-        assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        Ports.assertClosed(port);
     }
 
     /** CVE-2023-45145: the socket must already have its permissions when it first appears. */
