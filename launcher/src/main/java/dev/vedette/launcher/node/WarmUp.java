@@ -40,7 +40,7 @@ import java.util.function.Supplier;
  */
 final class WarmUp {
 
-    /** What a reply to a write waits for. Each case takes another path through the compiled code. */
+    /** The AOF mode to warm up. Each mode has its own code path. */
     enum Aof {
         NONE,
         /** {@code appendfsync everysec} or {@code no}: replies wait for the write, but not for an fsync. */

@@ -29,7 +29,7 @@ class ListeningIT {
                 assertEquals("PONG", TestClient.text(server.port(), "PING"));
 
                 client.text("CONFIG", "SET", "bind", "");
-                Eventually.holds("nobody can connect", () -> Ports.assertClosed(server.port()));
+                Eventually.holds("the port is closed", () -> Ports.assertClosed(server.port()));
 
                 client.text("CONFIG", "SET", "bind", "127.0.0.1");
                 int other = Ports.reserve();
