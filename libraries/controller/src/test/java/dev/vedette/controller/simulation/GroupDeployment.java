@@ -15,6 +15,9 @@ import org.jspecify.annotations.NullUnmarked;
 /** A replication group with its sentinels. */
 @NullUnmarked
 final class GroupDeployment extends Deployment {
+    /** The number of sentinels that consider the first master unavailable. */
+    int dissenters;
+
     private final List<Machine> sentinels = new ArrayList<>();
 
     GroupDeployment(World world, Setup setup) {
@@ -33,7 +36,8 @@ final class GroupDeployment extends Deployment {
 
         @Override
         public Monitor.View view() {
-            if (view == null || view.nodes().size() != servers.size()) {
+            String agreed = sentinels.indexOf(process.machine) < dissenters ? "" : servers.getFirst().address;
+            if (view == null || view.nodes().size() != servers.size() || !view.agreedMaster().equals(agreed)) {
                 List<String> nodes =
                         servers.stream().map(server -> server.address).toList();
                 Machine self = process.machine;
@@ -44,7 +48,7 @@ final class GroupDeployment extends Deployment {
                 view = new Monitor.View(
                         self.host,
                         self.address,
-                        nodes.getFirst(),
+                        agreed,
                         0,
                         0,
                         nodes.getFirst(),
@@ -92,7 +96,7 @@ final class GroupDeployment extends Deployment {
         for (int i = 0; i < setup.serversPerShard(); i++) {
             newServer();
         }
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < setup.serversPerShard(); i++) {
             sentinels.add(new Machine(world, process -> {
                 process.group = new GroupMode(
                         process.platform,

@@ -29,6 +29,12 @@ final class Machine {
     int priority = 100;
     SimulatedProcess process;
 
+    /** The extra duration of each fsync. */
+    long fsyncMs;
+
+    /** The extra delay of the replication traffic to this machine. */
+    long lagMs;
+
     private final Consumer<SimulatedProcess> program;
 
     Machine(World world, Consumer<SimulatedProcess> program) {

@@ -10,6 +10,7 @@ final class Pipe {
     private final Machine from;
     private final SimulatedProcess to;
     private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
+    private long delayedUntilMs = -1;
 
     Pipe(Machine from, SimulatedProcess to) {
         this.from = from;
@@ -17,6 +18,16 @@ final class Pipe {
     }
 
     void send(Runnable message) {
+        long nowMs = from.world.nowMs;
+        if (to.machine.lagMs == 0 && delayedUntilMs < nowMs) {
+            transmit(message);
+        } else {
+            delayedUntilMs = Math.max(delayedUntilMs, nowMs + to.machine.lagMs);
+            from.world.after(delayedUntilMs - nowMs, () -> transmit(message));
+        }
+    }
+
+    private void transmit(Runnable message) {
         messages.add(message);
         if (messages.size() == 1) {
             from.world.after(from.world.latencyMs(), this::deliver);

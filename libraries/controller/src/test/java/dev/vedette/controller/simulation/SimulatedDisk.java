@@ -71,7 +71,7 @@ record SimulatedDisk(SimulatedProcess process) implements Disk {
     @Override
     public void inBackground(Task task, Consumer<String> done) {
         boolean hung = process.machine.disk == Machine.DiskState.HUNG;
-        process.after(hung ? 200 : process.world.random.nextInt(1, 15), () -> {
+        process.after(hung ? 200 : process.world.random.nextInt(1, 15) + process.machine.fsyncMs, () -> {
             if (process.machine.disk == Machine.DiskState.HUNG) {
                 inBackground(task, done);
                 return;

@@ -22,7 +22,7 @@ final class SimulatedRaft {
     static final long ELECTION_MS = 800;
 
     /** A request that is committed once its sender reaches a leader. Without a sender, it is in a log already. */
-    private record Pending(SimulatedLog sender, long deadlineMs, Runnable commit) {}
+    private record Pending(SimulatedLog sender, long sentMs, Runnable commit) {}
 
     final Founding founding;
     final List<ClusterMap> maps = new ArrayList<>();
@@ -46,7 +46,7 @@ final class SimulatedRaft {
     }
 
     void submit(SimulatedLog sender, Runnable commit) {
-        pending.add(new Pending(sender, world.nowMs + SimulatedLog.TIMEOUT_MS, commit));
+        pending.add(new Pending(sender, world.nowMs, commit));
         world.after(world.latencyMs() + 2, this::advance);
     }
 
@@ -102,9 +102,9 @@ final class SimulatedRaft {
         if (!hasMajority(leader, false) && world.nowMs - ledMs >= ELECTION_MS) {
             elect();
         }
-        pending.removeIf(request -> request.deadlineMs < world.nowMs);
+        pending.removeIf(request -> request.sentMs + SimulatedLog.TIMEOUT_MS < world.nowMs);
         for (Pending request : List.copyOf(pending)) {
-            if (hasMajority(leader, true) && (request.sender == null || request.sender.talksWith(leader))) {
+            if (hasMajority(leader, true) && isFsynced(request) && (request.sender == null || request.sender.talksWith(leader))) {
                 pending.remove(request);
                 request.commit.run();
             }
@@ -127,6 +127,10 @@ final class SimulatedRaft {
                         led && member.isActive() && member.talksWith(leader) ? leader : null, term, unresponsive);
             }
         }
+    }
+
+    private boolean isFsynced(Pending request) {
+        return world.nowMs - request.sentMs >= world.at(leader.identity().voter().address()).fsyncMs;
     }
 
     private void elect() {

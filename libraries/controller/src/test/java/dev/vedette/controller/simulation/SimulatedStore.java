@@ -1,6 +1,7 @@
 package dev.vedette.controller.simulation;
 
 import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.agent.ReplyRounds;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.file.Disk;
 import dev.vedette.topology.ClusterMap;
@@ -10,19 +11,18 @@ import dev.vedette.topology.WriteQuorum;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Objects;
 import org.jspecify.annotations.NullUnmarked;
 
-/** The data, persistence and held replies of a server. Every decision is the production agent's. */
+/** The data and persistence of a server. Every decision is the production agent's. */
 @NullUnmarked
-final class SimulatedStore implements Store, Store.Replies {
+final class SimulatedStore implements Store {
     static final Path STATE_FILE = Path.of("state.json");
     static final Path AOF = Path.of("appendonlydir");
-    private static final long TIMEOUT_MS = 2000;
 
-    private record Held(long offset, long sinceMs, Runnable send) {}
+    /** As in the store, a disk counts as failing while a change has waited this long for it. */
+    private static final long LATE_MS = 1500;
 
     final SimulatedProcess process;
     final ControlAgent agent;
@@ -40,16 +40,15 @@ final class SimulatedStore implements Store, Store.Replies {
     private final Setup setup;
     private final Endpoint endpoint;
     private final SimulatedReplication replication;
-    private final ArrayDeque<Held> held = new ArrayDeque<>();
-    private boolean holding;
+    private final SimulatedGate gate;
     private String refusal;
-    private Held overdue;
 
     /** The data in the AOF, or null while a full sync has suspended it. */
     private History fsynced;
 
     private int aofGeneration;
     private boolean flushing;
+    private long waitingSinceMs;
     private boolean diskFailing;
     private boolean acknowledgesFsynced;
 
@@ -59,6 +58,7 @@ final class SimulatedStore implements Store, Store.Replies {
         machine = process.machine;
         endpoint = new Endpoint(machine.host, Machine.PORT, 0, setup.sharded() ? Machine.PORT : 0, "");
         replication = new SimulatedReplication(this);
+        gate = new SimulatedGate(this, new ReplyRounds());
         try {
             agent = new ControlAgent(process.platform, this);
         } catch (IOException unreadable) {
@@ -86,8 +86,9 @@ final class SimulatedStore implements Store, Store.Replies {
 
     /** Returns the shard for which this server accepts commands, or null. */
     Shard servedShard() {
+        boolean stalled = isDiskLate() && machine.disk == Machine.DiskState.HUNG;
         boolean serves =
-                machine.isRunning() && refusal == null && !loading && !diskFailing && replication.acceptsWrites();
+                machine.isRunning() && refusal == null && !loading && !diskFailing && !stalled && replication.acceptsWrites();
         return serves && agent.map() != null ? agent.state().shard() : null;
     }
 
@@ -99,7 +100,12 @@ final class SimulatedStore implements Store, Store.Replies {
             History before = ledger.confirmed(slot);
             History shown = write ? data.slot(slot).next() : data.slot(slot);
             long arrivedMs = process.nowMs();
-            append(data.with(slot, shown), () -> ledger.replied(shard, slot, shown, before, arrivedMs));
+            Runnable reply = () -> ledger.replied(shard, slot, shown, before, arrivedMs);
+            if (write) {
+                append(data.with(slot, shown), reply);
+            } else {
+                gate.reply(reply);
+            }
         }
     }
 
@@ -107,12 +113,7 @@ final class SimulatedStore implements Store, Store.Replies {
     void append(History next, Runnable committed) {
         apply(next);
         replication.send();
-        if (holding) {
-            held.add(new Held(next.length, agent.nowMs(), committed));
-            agent.streamAdvanced();
-        } else {
-            committed.run();
-        }
+        gate.reply(committed);
     }
 
     void apply(History next) {
@@ -134,6 +135,16 @@ final class SimulatedStore implements Store, Store.Replies {
             return;
         }
         flushing = true;
+        waitingSinceMs = process.nowMs();
+        process.after(setup.fsyncAlways() && !diskFailing ? 1 : 600, this::fsync);
+    }
+
+    private void fsync() {
+        if (loading) {
+            flushing = false;
+            return;
+        }
+        long startMs = process.nowMs();
         History written = data;
         int generation = aofGeneration;
         Disk.Task write = () -> {
@@ -141,16 +152,22 @@ final class SimulatedStore implements Store, Store.Replies {
             machine.volume.data = written;
             machine.volume.verified = true;
         };
-        process.after(
-                setup.fsyncAlways() && !diskFailing ? 0 : 600,
-                () -> process.disk.inBackground(write, error -> {
+        process.disk.inBackground(write, error -> {
                     flushing = false;
                     diskFailing = error != null;
                     fsynced = error == null && generation == aofGeneration ? written : fsynced;
                     agent.diskAdvanced();
                     replication.acknowledge();
                     flush();
-                }));
+                    waitingSinceMs = startMs;
+                });
+    }
+
+    /** Without {@code appendfsync always}, changes wait only for the write, which a slow fsync does not delay. */
+    private boolean isDiskLate() {
+        return flushing
+                && process.nowMs() - waitingSinceMs > LATE_MS
+                && (setup.fsyncAlways() || machine.disk == Machine.DiskState.HUNG);
     }
 
     long acknowledgedOffset() {
@@ -163,8 +180,8 @@ final class SimulatedStore implements Store, Store.Replies {
     }
 
     @Override
-    public Replies replies() {
-        return this;
+    public SimulatedGate replies() {
+        return gate;
     }
 
     @Override
@@ -201,7 +218,7 @@ final class SimulatedStore implements Store, Store.Replies {
                 loading,
                 replication.isLinked(),
                 false,
-                diskFailing,
+                diskFailing || isDiskLate(),
                 setup.autoRecover());
     }
 
@@ -240,52 +257,5 @@ final class SimulatedStore implements Store, Store.Replies {
     @Override
     public void betweenScripts(Runnable task) {
         task.run();
-    }
-
-    @Override
-    public boolean areHeld() {
-        return holding;
-    }
-
-    @Override
-    public void hold() {
-        holding = true;
-        positionLost = false;
-        apply(data.next());
-    }
-
-    @Override
-    public void release(long committedOffset) {
-        overdue = overdue != null && overdue.offset <= committedOffset ? null : overdue;
-        while (process.alive && !held.isEmpty() && held.peek().offset <= committedOffset) {
-            held.poll().send.run();
-        }
-    }
-
-    @Override
-    public void stop(boolean discard) {
-        if (discard) {
-            held.clear();
-        }
-        holding = false;
-        release(Long.MAX_VALUE);
-    }
-
-    @Override
-    public void expire(long nowMs) {
-        while (!held.isEmpty() && nowMs - held.peek().sinceMs >= TIMEOUT_MS) {
-            Held expired = held.poll();
-            overdue = overdue == null ? expired : overdue;
-        }
-    }
-
-    @Override
-    public long overdueMs(long nowMs) {
-        return overdue == null ? 0 : nowMs - overdue.sinceMs;
-    }
-
-    @Override
-    public long timeoutMs() {
-        return TIMEOUT_MS;
     }
 }

@@ -1,123 +1,26 @@
 package dev.vedette.store.state.gate;
 
+import dev.vedette.controller.agent.ReplyRounds;
 import dev.vedette.store.state.gate.ReplyGate.Verdict;
 import dev.vedette.store.state.session.Session;
-import java.util.ArrayDeque;
 
-/**
- * Groups the output of a master in quorum mode into rounds, and tracks which rounds are committed.
- *
- * <p>Output that depends on data joins the open round. The round is closed at the end of the event-loop iteration, but
- * never during a script, by appending one REPLCONF GETACK to the change stream. Invariant: a round's end offset lies
- * after every change that its output reflects, and after bytes that were sent later than its reads ran. Once that offset
- * is committed, the writes are safe and the reads were not stale.
- */
-public final class CommitRounds {
-
-    private record Round(long number, long endOffset, long closedMillis) {}
-
-    private final ArrayDeque<Round> uncommitted = new ArrayDeque<>();
-    private Runnable scheduleClose = () -> {};
-    private boolean enabled;
-    private boolean closeDue;
-    private long open = 1;
-    private long committed;
-    private long discarded;
-
-    /** The last round that covered a change. */
-    private long lastChange;
-
-    private long lastEndOffset = -1;
-
-    /** Sets the action that runs when a round gets its first output. It must schedule {@link #close}. */
-    public void onOpened(Runnable action) {
-        scheduleClose = action;
-    }
-
-    /** Returns whether output waits for commits. */
-    public boolean isEnabled() {
-        return enabled;
-    }
-
-    public void enable() {
-        enabled = true;
-    }
+/** Applies the {@link ReplyRounds} to client sessions. */
+public final class CommitRounds extends ReplyRounds {
 
     /** Makes the client's buffered output wait for the open round. Does nothing unless enabled. */
     public void await(Session client) {
-        if (enabled) {
-            client.commitRound = open;
-            if (!closeDue) {
-                closeDue = true;
-                scheduleClose.run();
-            }
+        if (isEnabled()) {
+            client.commitRound = join();
         }
     }
 
     /** Makes a read wait only for the changes up to the stream's current offset. The reply may be stale. */
     public void awaitChanges(Session client, long offset) {
-        if (coversChanges(offset)) {
-            await(client);
-        } else if (lastChange > committed) {
-            client.commitRound = Math.max(client.commitRound, lastChange);
-        }
-    }
-
-    private boolean coversChanges(long offset) {
-        return offset != lastEndOffset || lastChange <= discarded;
-    }
-
-    /** Returns whether output waits for the open round. */
-    public boolean isCloseDue() {
-        return closeDue;
-    }
-
-    /** Closes the open round, given the stream's offsets before and after the round's GETACK. */
-    public void close(long offset, long endOffset, long nowMillis) {
-        if (coversChanges(offset)) {
-            lastChange = open;
-        }
-        lastEndOffset = endOffset;
-        uncommitted.add(new Round(open++, endOffset, nowMillis));
-        closeDue = false;
-    }
-
-    /** Commits the rounds that end at or before the offset. Returns true if there were any. */
-    public boolean commit(long offset) {
-        long before = committed;
-        while (!uncommitted.isEmpty() && uncommitted.getFirst().endOffset <= offset) {
-            committed = uncommitted.removeFirst().number;
-        }
-        return committed != before;
-    }
-
-    /** Discards the rounds closed at or before the time. Returns the end offset of the first, or -1 if there is none. */
-    public long discardUntil(long millis) {
-        long first = -1;
-        while (!uncommitted.isEmpty() && uncommitted.getFirst().closedMillis <= millis) {
-            Round round = uncommitted.removeFirst();
-            discarded = round.number;
-            first = first < 0 ? round.endOffset : first;
-        }
-        return first;
-    }
-
-    /** Stops holding output. The output that still waits is discarded, or else released. */
-    public void disable(boolean discard) {
-        if (discard) {
-            discarded = open;
-        }
-        committed = open++;
-        uncommitted.clear();
-        lastEndOffset = -1;
-        closeDue = false;
-        enabled = false;
+        client.commitRound = Math.max(client.commitRound, joinChanges(offset));
     }
 
     Verdict check(long round) {
-        if (round <= discarded) {
-            return Verdict.DISCARD;
-        }
-        return round <= committed ? Verdict.PASS : Verdict.DELAY;
+        State state = state(round);
+        return state == State.COMMITTED ? Verdict.PASS : state == State.WAITING ? Verdict.DELAY : Verdict.DISCARD;
     }
 }
