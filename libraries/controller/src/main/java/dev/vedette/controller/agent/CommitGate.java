@@ -70,7 +70,7 @@ public abstract class CommitGate implements Store.Replies {
             overdueOffset = offset;
             overdueSinceMillis = nowMillis - timeoutMs();
             warn("Offset " + offset + " was not committed within write-quorum-timeout. Closing the clients that"
-                            + " wait for it; their commands may or may not take effect.");
+                    + " wait for it; their commands may or may not take effect.");
         }
         recheckOutput();
     }

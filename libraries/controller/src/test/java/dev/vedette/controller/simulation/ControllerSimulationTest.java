@@ -11,10 +11,14 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 
-/** {@code make sim-controller} runs 10,000 seeds, and {@code make sim-controller SEED=42} prints the transcript of one. */
+/** {@code make sim-controller} runs 10,000 new seeds, and {@code make sim-controller SEED=42} prints the transcripts of one. */
 @NullUnmarked
 class ControllerSimulationTest {
-    private static final int SEEDS = Integer.getInteger("vedette.controller.seeds", 300);
+    static final int DEFAULT_SEEDS = 300;
+
+    private static final int SEEDS = Integer.getInteger("vedette.controller.seeds", DEFAULT_SEEDS);
+    private static final long FIRST = Long.getLong("vedette.sim.first", 0);
+    private static final String REPLAY = "make sim-controller SEED=";
 
     private record Result(
             long replies, long promotions, long migrations, boolean lossless, boolean unaided, String failure) {}
@@ -25,7 +29,7 @@ class ControllerSimulationTest {
         try {
             simulation.run();
         } catch (AssertionError | RuntimeException failed) {
-            failure = "seed " + seed + ": " + failed + " at " + failed.getStackTrace()[0];
+            failure = REPLAY + seed + ": " + failed + " at " + failed.getStackTrace()[0];
         }
         if (print) {
             simulation.world.transcript.forEach(System.out::println);
@@ -47,7 +51,7 @@ class ControllerSimulationTest {
             assertNull(run(only, true).failure);
             return;
         }
-        List<Result> results = LongStream.range(0, SEEDS)
+        List<Result> results = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
                 .mapToObj(seed -> run(seed, false))
                 .toList();
@@ -70,6 +74,34 @@ class ControllerSimulationTest {
         // A simulation in which nothing happens would satisfy every invariant.
         assertTrue(replies > 30L * SEEDS && promotions > SEEDS && migrations > SEEDS / 20, totals);
         assertTrue(lossless > 0.7 * SEEDS && unaided > 0.7 * SEEDS && unaided < SEEDS, totals);
+    }
+
+    @Test
+    void everyScenarioHasItsOutcomeWhileItsFaultsLast() {
+        Long only = Long.getLong("vedette.sim.seed");
+        LongStream seeds = only != null ? LongStream.of(only) : LongStream.range(FIRST, FIRST + SEEDS);
+        assertEquals(
+                "",
+                seeds.parallel()
+                        .mapToObj(seed -> runScenario(seed, only != null))
+                        .filter(Objects::nonNull)
+                        .limit(100)
+                        .collect(Collectors.joining("\n")));
+    }
+
+    /** Returns the failure, or null. */
+    private static String runScenario(long seed, boolean print) {
+        World world = new World(seed);
+        try {
+            Scenario.of(seed).run(world);
+            return null;
+        } catch (AssertionError | RuntimeException failed) {
+            return REPLAY + seed + ": " + Scenario.of(seed).name() + ": " + failed;
+        } finally {
+            if (print) {
+                world.transcript.forEach(System.out::println);
+            }
+        }
     }
 
     @Test

@@ -37,7 +37,9 @@ final class GroupDeployment extends Deployment {
         @Override
         public Monitor.View view() {
             String agreed = sentinels.indexOf(process.machine) < dissenters ? "" : servers.getFirst().address;
-            if (view == null || view.nodes().size() != servers.size() || !view.agreedMaster().equals(agreed)) {
+            if (view == null
+                    || view.nodes().size() != servers.size()
+                    || !view.agreedMaster().equals(agreed)) {
                 List<String> nodes =
                         servers.stream().map(server -> server.address).toList();
                 Machine self = process.machine;

@@ -58,15 +58,19 @@ class MutationTest {
             path.add(Path.of(entry).toUri().toURL());
         }
         try (URLClassLoader loader = new URLClassLoader(path.toArray(URL[]::new), new Libraries())) {
-            Method run = loader.loadClass(Simulation.class.getName()).getMethod("runSeed", long.class);
-            for (int i = 0; i < SEEDS; i++) {
+            boolean scripted = mutation.invariant.equals("Scenario");
+            Class<?> runner = scripted ? Scenario.class : Simulation.class;
+            String failure = "AssertionError: " + (scripted ? "" : mutation.invariant);
+            Method run = loader.loadClass(runner.getName()).getMethod("runSeed", long.class);
+            for (int i = 0; i < (scripted ? ControllerSimulationTest.DEFAULT_SEEDS : SEEDS); i++) {
                 long seed = i == 0 ? mutation.firstSeed : i;
                 try {
                     run.invoke(null, seed);
                 } catch (InvocationTargetException failed) {
-                    if (String.valueOf(failed.getCause()).contains("AssertionError: " + mutation.invariant)) {
+                    if (String.valueOf(failed.getCause()).contains(failure)) {
                         System.out.println(mutation.invariant + " " + seed + " " + mutation.name);
-                        Simulation.runSeed(seed); // with the safeguard, the same seed passes
+                        // With the safeguard, the same seed passes.
+                        runner.getMethod("runSeed", long.class).invoke(null, seed);
                         return;
                     }
                 }

@@ -104,7 +104,9 @@ final class SimulatedRaft {
         }
         pending.removeIf(request -> request.sentMs + SimulatedLog.TIMEOUT_MS < world.nowMs);
         for (Pending request : List.copyOf(pending)) {
-            if (hasMajority(leader, true) && isFsynced(request) && (request.sender == null || request.sender.talksWith(leader))) {
+            if (hasMajority(leader, true)
+                    && isFsynced(request)
+                    && (request.sender == null || request.sender.talksWith(leader))) {
                 pending.remove(request);
                 request.commit.run();
             }
@@ -130,7 +132,8 @@ final class SimulatedRaft {
     }
 
     private boolean isFsynced(Pending request) {
-        return world.nowMs - request.sentMs >= world.at(leader.identity().voter().address()).fsyncMs;
+        return world.nowMs - request.sentMs
+                >= world.at(leader.identity().voter().address()).fsyncMs;
     }
 
     private void elect() {

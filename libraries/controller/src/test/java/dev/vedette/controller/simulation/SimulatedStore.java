@@ -87,8 +87,12 @@ final class SimulatedStore implements Store {
     /** Returns the shard for which this server accepts commands, or null. */
     Shard servedShard() {
         boolean stalled = isDiskLate() && machine.disk == Machine.DiskState.HUNG;
-        boolean serves =
-                machine.isRunning() && refusal == null && !loading && !diskFailing && !stalled && replication.acceptsWrites();
+        boolean serves = machine.isRunning()
+                && refusal == null
+                && !loading
+                && !diskFailing
+                && !stalled
+                && replication.acceptsWrites();
         return serves && agent.map() != null ? agent.state().shard() : null;
     }
 
@@ -153,14 +157,14 @@ final class SimulatedStore implements Store {
             machine.volume.verified = true;
         };
         process.disk.inBackground(write, error -> {
-                    flushing = false;
-                    diskFailing = error != null;
-                    fsynced = error == null && generation == aofGeneration ? written : fsynced;
-                    agent.diskAdvanced();
-                    replication.acknowledge();
-                    flush();
-                    waitingSinceMs = startMs;
-                });
+            flushing = false;
+            diskFailing = error != null;
+            fsynced = error == null && generation == aofGeneration ? written : fsynced;
+            agent.diskAdvanced();
+            replication.acknowledge();
+            flush();
+            waitingSinceMs = startMs;
+        });
     }
 
     /** Without {@code appendfsync always}, changes wait only for the write, which a slow fsync does not delay. */

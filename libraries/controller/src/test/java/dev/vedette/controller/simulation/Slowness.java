@@ -1,0 +1,51 @@
+package dev.vedette.controller.simulation;
+
+/** Scenarios in which every machine works, but some stay slow. */
+final class Slowness {
+    private static final long SAMPLE_MS = 2000;
+    private static final long DEFAULT_WRITE_QUORUM_TIMEOUT_MS = 5000;
+
+    private Slowness() {}
+
+    /** Returns a lag that is just too short for a replica to count as unresponsive. */
+    private static long lagMs(World world) {
+        return world.random.nextInt(300, 470);
+    }
+
+    static void oneReplica(Observer observer) {
+        World world = observer.world();
+        long healthy = observer.writeFor(SAMPLE_MS);
+        Machine slow = world.any(observer.replicas());
+        slow.lagMs = lagMs(world);
+        world.log(slow + " lags by " + slow.lagMs + " ms");
+        observer.writeFor(10_000);
+        for (int i = 0; i < 8; i++) {
+            long writes = observer.writeFor(SAMPLE_MS);
+            observer.expect(2 * writes >= healthy, "half of " + healthy + " writes succeed, not " + writes);
+        }
+        observer.requireFailovers(0);
+        observer.heal();
+    }
+
+    /** The master needs a quorum, so it must keep slow replicas. */
+    static void allReplicas(Observer observer) {
+        observer.replicas().forEach(replica -> replica.lagMs = lagMs(observer.world()));
+        observer.requireSteadyWrites(6000);
+        observer.requireFailovers(0);
+        observer.expect(observer.unknownOutcomes() == 0, "every command gets a reply");
+        observer.heal();
+    }
+
+    /** A write can take two fsyncs, because it first waits for the one in progress. */
+    static void allFsyncs(Observer observer) {
+        observer.deployment()
+                .servers
+                .forEach(server -> server.store().replies().timeoutMs = DEFAULT_WRITE_QUORUM_TIMEOUT_MS);
+        observer.world().machines.forEach(machine -> machine.fsyncMs = 1200);
+        observer.world().run(10_000);
+        observer.requireSteadyWrites(5000);
+        observer.requireFailovers(0);
+        observer.expect(observer.unknownOutcomes() == 0, "every command gets a reply");
+        observer.heal();
+    }
+}
