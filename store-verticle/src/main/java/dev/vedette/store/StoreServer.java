@@ -306,7 +306,6 @@ public final class StoreServer {
                         commands,
                         dispatcher,
                         control,
-                        cluster.moves::afterCommit,
                         saving,
                         snapshotEnvironment,
                         environment.peerLinks()));
@@ -344,7 +343,7 @@ public final class StoreServer {
                 new PubSubCommands(clients.pubSub, cluster == null ? null : cluster.relay).family(),
                 new TransactionCommands(dataset.appendOnly, clients.watches).family(),
                 new ScriptCommands(scripting).family(),
-                new FunctionCommands(instance.config, dataset.persistence, scripting).family(),
+                new FunctionCommands(instance.config, dataset, scripting).family(),
                 List.of(users.command(new AclCommands(users.acl()).command())));
     }
 

@@ -33,7 +33,9 @@ public enum CommandFlag {
      */
     TOUCHES_ARBITRARY_KEYS,
     /** Not reported. The command runs Lua code, which can take arbitrarily long. */
-    RUNS_SCRIPTS;
+    RUNS_SCRIPTS,
+    /** Not reported. The reply depends on replicated data, although Redis does not flag the command {@link #READONLY}. */
+    SHOWS_DATA;
 
     /** Returns the flag's bit in {@link Command#flagBits}. */
     public long bit() {

@@ -18,7 +18,8 @@ final class CommandInfo {
             CommandFlag.ONLY_SENTINEL,
             CommandFlag.PROTECTED,
             CommandFlag.TOUCHES_ARBITRARY_KEYS,
-            CommandFlag.RUNS_SCRIPTS);
+            CommandFlag.RUNS_SCRIPTS,
+            CommandFlag.SHOWS_DATA);
 
     private CommandInfo() {}
 

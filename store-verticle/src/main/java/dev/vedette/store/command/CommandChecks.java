@@ -127,7 +127,7 @@ public final class CommandChecks {
         if (dataset.control.refusal != null
                 && dependsOnData(command, anyFlags)
                 && !emptiesClusterNode(command)
-                && !inspectsClusterNode(command)) {
+                && !inspectsOwnCopy(command)) {
             return dataset.control.refusal;
         }
         if (scripts.isBusy() && !command.has(CommandFlag.ALLOW_BUSY)) {
@@ -153,7 +153,7 @@ public final class CommandChecks {
         return mayReplicate(flags)
                 || (flags & (CommandFlag.READONLY.bit() | CommandFlag.RUNS_SCRIPTS.bit())) != 0
                         && !command.fullName().startsWith("script|")
-                || command.fullName().equals("function|dump");
+                || (flags & CommandFlag.SHOWS_DATA.bit()) != 0;
     }
 
     /**
@@ -166,9 +166,13 @@ public final class CommandChecks {
                 && !dataset.control.writeQuorum;
     }
 
-    /** As in Redis Cluster, DBSIZE describes a node's own data even while the node serves no slot. */
-    private boolean inspectsClusterNode(Command command) {
-        return dataset.control.awaitsClusterRole && command.name().equals("dbsize");
+    /** DEBUG works on a node without a role. As in Redis Cluster, so do the commands that count a cluster node's own data. */
+    private boolean inspectsOwnCopy(Command command) {
+        String name = command.fullName();
+        boolean counts = name.equals("dbsize")
+                || name.equals("function|stats")
+                || (name.startsWith("cluster|") && command.has(CommandFlag.SHOWS_DATA));
+        return name.equals("debug") || (counts && dataset.control.awaitsClusterRole);
     }
 
     /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */

@@ -2,6 +2,7 @@ package dev.vedette.store.sharding;
 
 import dev.vedette.commands.CommandTable;
 import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.agent.SlotSteps;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.state.client.ClientState;
@@ -24,7 +25,7 @@ public final class ClusterMode {
 
     public final ClusterState state;
     public final MapChanges changes;
-    public final SlotMoves moves;
+    public final SlotSteps steps;
     public final MessageRelay relay;
     public final ControlAgent agent;
     public final ControlPlane controlPlane;
@@ -32,6 +33,7 @@ public final class ClusterMode {
     private final Instance instance;
     private final Dataset dataset;
     private final Dispatcher dispatcher;
+    private final SlotJournal journal;
     private final LostSlots lostSlots;
 
     /** The nodes that have recently left the map, each with the time at which it did. */
@@ -53,9 +55,10 @@ public final class ClusterMode {
         this.dispatcher = dispatcher;
         this.agent = agent;
         this.controlPlane = controlPlane;
-        state = new ClusterState(instance, dataset.replication, agent);
-        moves = new SlotMoves(instance, dataset, state, agent, betweenCommands);
-        changes = new MapChanges(state, moves, agent, dispatcher, betweenCommands);
+        steps = new SlotSteps(agent, slot -> dataset.keyspace.database(0).slotSize(slot) > 0);
+        journal = new SlotJournal(instance, agent, steps.hasKeys(), betweenCommands);
+        state = new ClusterState(instance, dataset.replication, agent, journal);
+        changes = new MapChanges(instance, state, dataset.gate, agent, dispatcher, betweenCommands);
         relay = new MessageRelay(state, clients.pubSub, dataset.gate, links, betweenCommands);
         Router router = new Router(state, commands, dataset.keyspace.database(0), clients.heldSlots);
         lostSlots = new LostSlots(clients, commands, dispatcher.blocked(), router);
@@ -91,8 +94,8 @@ public final class ClusterMode {
 
     private void mapChanged(ClusterMap map) {
         SlotLayout before = state.layout();
-        state.setLayout(moves.layoutOf(map));
-        moves.abortOverlappingMigrations();
+        state.setLayout(new SlotLayout(map, agent.nodeId()));
+        journal.replay();
         lostSlots.redirectBlockedClients();
         lostSlots.endSubscriptions(state.layout());
         relay.links().retain(map.nodes().keySet());

@@ -31,6 +31,7 @@ public final class ClusterState {
     private final ServerConfig config;
     private final ReplicationState replication;
     private final ControlAgent agent;
+    private final SlotJournal journal;
     private final BitSet claimed = new BitSet();
     private SlotLayout layout;
     private @Nullable String downReason;
@@ -40,7 +41,8 @@ public final class ClusterState {
 
     private long voterHeardMillis = Long.MAX_VALUE;
 
-    ClusterState(Instance instance, ReplicationState replication, ControlAgent agent) {
+    ClusterState(Instance instance, ReplicationState replication, ControlAgent agent, SlotJournal journal) {
+        this.journal = journal;
         this.instance = instance;
         this.config = instance.config;
         this.replication = replication;
@@ -113,6 +115,9 @@ public final class ClusterState {
         if (agent.state().role() instanceof Role.Waiting) {
             return "the voters have not confirmed this node's role since it started; check that most of them run";
         }
+        if (journal.isPending()) {
+            return "the voters have not committed the slot moves from before this start; check that most of them run";
+        }
         if (!layout.isCovered(config.getBool("cluster-require-full-coverage"))) {
             return layout.failedSlots() > 0
                     ? layout.failedSlots() + " slots belong to a failed master"
@@ -146,7 +151,7 @@ public final class ClusterState {
         fields.put(
                 "cluster_size",
                 map.shards().values().stream()
-                        .filter(shard -> !layout.slotsOf(shard).isEmpty())
+                        .filter(shard -> !shard.slots().isEmpty())
                         .count());
         fields.put("cluster_current_epoch", map.currentEpoch());
         Shard own = layout.shard();
@@ -164,7 +169,7 @@ public final class ClusterState {
         Shard own = layout.shard();
         fields.put(
                 "cluster_my_slots",
-                own != null && layout.isMaster() ? layout.slotsOf(own).size() : 0);
+                own != null && layout.isMaster() ? own.slots().size() : 0);
         fields.put("cluster_migrations", map.migrations().size());
 
         fields.put("cluster_joined", hasJoined() ? 1 : 0);

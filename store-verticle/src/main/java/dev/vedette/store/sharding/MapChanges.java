@@ -5,6 +5,9 @@ import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.state.gate.OutputHold;
+import dev.vedette.store.state.gate.ReplyGate;
+import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.DeferredExec;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.ClusterMap;
@@ -17,16 +20,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the client commands that change the map. A client gets its reply when the change is committed.
  *
  * <p>Inside MULTI, each change is first checked against the local map. They are all submitted after EXEC has run, and
- * its reply waits for them.
+ * its reply waits for them. So does the reply of a script. If a change then fails and the reply cannot be replaced with the error,
+ * the connection is closed.
  */
 public record MapChanges(
-        ClusterState state, SlotMoves moves, ControlAgent agent, Dispatcher dispatcher, Executor betweenCommands) {
+        Instance instance,
+        ClusterState state,
+        ReplyGate gate,
+        ControlAgent agent,
+        Dispatcher dispatcher,
+        Executor betweenCommands) {
     private static final long TIMEOUT_MILLIS_MIN = 10_000;
 
     /** Commits the changes in order, stopping at the first refusal, and replies with OK or that refusal. */
@@ -36,7 +48,7 @@ public record MapChanges(
                 session.waiting instanceof Request ofTransaction ? ofTransaction : new Request(call, timeoutMillis());
         if (call.mayBlock()) {
             request.changes.addAll(List.of(changes));
-            moves.afterCommit(() -> request.submit(0));
+            request.submit(0);
             request.replyOrBlock(call);
             return;
         }
@@ -48,6 +60,7 @@ public record MapChanges(
             }
         }
         call.out().ok();
+        request.holdOutput(call);
         if (agent.isLone()) {
             // The change applies at once, so later commands of the transaction see it.
             request.submit(0);
@@ -55,8 +68,15 @@ public record MapChanges(
             if (!call.inScript() && !call.fromMaster()) {
                 call.waitFor(request);
             }
-            betweenCommands.execute(() -> moves.afterCommit(() -> request.submit(0)));
+            betweenCommands.execute(() -> request.submit(0));
         }
+    }
+
+    /** Blocks the client during an action, which gets a check that the client still waits and a callback for its error or null. */
+    public void run(Call call, BiConsumer<BooleanSupplier, Consumer<@Nullable String>> action) {
+        Request request = new Request(call, timeoutMillis());
+        action.accept(() -> request.session.waiting == request, request::end);
+        request.replyOrBlock(call);
     }
 
     /** Blocks the client until the outcome is known, and replies with its error, its text, or OK if it has none. */
@@ -84,6 +104,7 @@ public record MapChanges(
         private final long deadlineMillis;
         private final List<MapChange> changes = new ArrayList<>();
         private ClusterMap expected = state.layout().map();
+        private @Nullable OutputHold hold;
         private boolean ended;
         private @Nullable String error;
         private @Nullable String text;
@@ -144,14 +165,33 @@ public record MapChanges(
                 reply();
             } else if (ended || !call.mayBlock()) {
                 call.out().ok();
+                holdOutput(call);
             } else {
                 call.waitFor(this);
+            }
+        }
+
+        /** Keeps the OK of a command that cannot block from reaching the client before the outcome is known. */
+        void holdOutput(Call call) {
+            if (hold == null && !ended && !call.fromMaster()) {
+                hold = new OutputHold(gate, session);
+                instance.clock.after(timeoutMillis, () -> betweenCommands.execute(this::endHold));
+            }
+        }
+
+        private void endHold() {
+            if (hold != null) {
+                String failure = ended ? error : "it was not committed in time";
+                hold.end(holdsExecReply() ? null : failure, instance.log);
             }
         }
 
         void end(@Nullable String refusal) {
             ended = true;
             error = refusal == null ? null : "ERR " + refusal;
+            if (hold != null) {
+                betweenCommands.execute(this::endHold);
+            }
             if (session.waiting == this) {
                 betweenCommands.execute(() -> {
                     if (session.waiting == this) {

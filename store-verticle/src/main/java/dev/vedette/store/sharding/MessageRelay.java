@@ -61,6 +61,7 @@ public final class MessageRelay {
             batches.add(batch);
             betweenCommands.execute(batch::submit);
         }
+        batch.held.joinRound();
         batch.sends.add(() -> {
             sendToOwnShard(sharded ? Kind.SHARD : Kind.CHANNEL, channel, message);
             if (!sharded) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One map as seen from one node, indexed for routing. It includes the {@link SlotMove}s that are not committed yet. */
+/** One map as seen from one node, indexed for routing. */
 public final class SlotLayout {
 
     private final ClusterMap map;
@@ -26,9 +26,6 @@ public final class SlotLayout {
 
     /** The unmarked slots of which this node is the master. */
     private final BitSet settled;
-
-    /** The slots that have another owner here than in the map. */
-    private final BitSet moved = new BitSet();
 
     private final int assignedSlots;
     private final int failedSlots;
@@ -59,36 +56,8 @@ public final class SlotLayout {
         failedSlots = failed;
     }
 
-    /** Returns the committed map. Use {@link #slotsOf} and {@link #owner} for the current owners of slots. */
     public ClusterMap map() {
         return map;
-    }
-
-    /** Adds a move that {@linkplain SlotMove#appliesTo applies to} the map. */
-    void apply(SlotMove move) {
-        if (move.finished()) {
-            owners[move.slot()] = map.shards().get(move.targetShardId());
-            moved.set(move.slot());
-            marks.remove(move.slot());
-        } else if (shard != null) {
-            marks.put(move.slot(), move.markOf(shard.id()));
-        }
-        settled.set(move.slot(), move.finished() && isMaster() && owns(move.slot()));
-    }
-
-    public SlotSet slotsOf(Shard of) {
-        if (moved.isEmpty()) {
-            return of.slots();
-        }
-        BitSet slots = of.slots().bits();
-        moved.stream()
-                .forEach(slot -> slots.set(
-                        slot, Objects.requireNonNull(owners[slot]).id().equals(of.id())));
-        return SlotSet.of(slots);
-    }
-
-    boolean hasSettledSlots() {
-        return !settled.isEmpty();
     }
 
     public String nodeId() {
@@ -132,12 +101,6 @@ public final class SlotLayout {
     @Nullable
     SlotMark mark(int slot) {
         return marks.get(slot);
-    }
-
-    /** Returns whether any shard has a mark for the slot. */
-    public boolean isMarked(int slot) {
-        return marks.containsKey(slot)
-                || (!moved.get(slot) && map.marks().stream().anyMatch(mark -> mark.slot() == slot));
     }
 
     /** Returns this shard's marks in slot order. */

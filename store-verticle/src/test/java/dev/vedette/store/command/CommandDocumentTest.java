@@ -61,8 +61,9 @@ class CommandDocumentTest {
                 .append(String.join(
                         " ",
                         command.flags().stream()
-                                .filter(flag ->
-                                        flag != CommandFlag.TOUCHES_ARBITRARY_KEYS && flag != CommandFlag.RUNS_SCRIPTS)
+                                .filter(flag -> flag != CommandFlag.TOUCHES_ARBITRARY_KEYS
+                                        && flag != CommandFlag.RUNS_SCRIPTS
+                                        && flag != CommandFlag.SHOWS_DATA)
                                 .map(CommandFlag::word)
                                 .toList()))
                 .append(" |\n");

@@ -171,7 +171,7 @@ class RoutingTest {
     @Test
     void theTargetServesASlotAsSoonAsItClaimsIt() {
         node.commit(new MapChange.MarkSlot(new SlotMark(15495, node.shardId(), true, "other")));
-        expect("CLUSTER SETSLOT 15495 NODE " + node.id(), "OK");
+        assertNull(node.server.client().command("CLUSTER", "SETSLOT", "15495", "NODE", node.id()));
         expect("GET a", "nil");
         node.server.advance(200);
         node.vote();

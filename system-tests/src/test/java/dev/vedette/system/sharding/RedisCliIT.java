@@ -75,10 +75,10 @@ class RedisCliIT {
         }
     }
 
-    /** The last slots are not in the map yet when all nodes are killed. */
+    /** Kills all nodes right after the last reply. */
     private static void reshardAndCrash(List<Node> nodes) throws IOException {
         Node to = nodes.getLast();
-        int slots = Integer.parseInt(to.info("cluster", "cluster_my_slots")) + 300;
+        int slots = Integer.parseInt(to.info("cluster", "cluster_my_slots")) + 30;
         redisCli(
                 "reshard",
                 address(to),
@@ -87,7 +87,7 @@ class RedisCliIT {
                 "--cluster-to",
                 id(to),
                 "--cluster-slots",
-                300);
+                30);
         for (Node node : nodes.reversed()) {
             node.signal("KILL");
         }

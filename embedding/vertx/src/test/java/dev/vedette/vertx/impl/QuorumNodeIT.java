@@ -276,8 +276,10 @@ class QuorumNodeIT {
                 assertEquals("majority", group.b.info("write_quorum"));
                 assertEquals(client.text("INCR", "n"), group.c.call("GET", "n"));
 
-                client.text("CONFIG", "SET", "write-quorum", "off");
+                client.send("CONFIG", "SET", "write-quorum", "off");
+                a.awaitInfo("blocked_clients", "1");
                 group.vote(a, group.b, group.c);
+                assertEquals("OK", client.read().text());
                 assertEquals("absent", a.info("write_quorum"));
                 assertEquals("absent", group.b.info("write_quorum"));
                 String last = client.text("INCR", "n");

@@ -104,7 +104,7 @@ final class Proposer {
             String refusal = self.lastRefusal().isEmpty() ? null : self.lastRefusal();
             proposed = null;
             if (promises.isLone()) {
-                promises.file.save(_ -> request.done.accept(refusal));
+                promises.file.save(error -> request.done.accept(refusal != null ? refusal : error));
             } else {
                 request.done.accept(refusal);
             }

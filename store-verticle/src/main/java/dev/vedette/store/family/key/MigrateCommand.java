@@ -21,12 +21,14 @@ import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.persistence.snapshot.EntryPayloads;
 import dev.vedette.store.state.client.Migrations;
 import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.gate.HeldReplies;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.EndlessWait;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.resp.Reply;
+import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,6 +44,8 @@ public final class MigrateCommand {
 
     private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
     private static final String TARGET_ERROR = "ERR Target instance replied with error: ";
+    private static final String NOT_COMMITTED =
+            "NOREPLICAS The write quorum did not confirm the keys, so MIGRATE sent none of them";
     private static final int FIRST_OPTION = 6;
     private static final long DEFAULT_TIMEOUT_MILLIS = 1000;
 
@@ -248,7 +252,7 @@ public final class MigrateCommand {
     }
 
     /** A MIGRATE in progress, waiting for the target's replies. */
-    private final class Transfer extends EndlessWait {
+    private final class Transfer extends EndlessWait implements HeldReplies.Outlet {
         private final Call call;
 
         private final Dispatcher dispatcher;
@@ -259,6 +263,7 @@ public final class MigrateCommand {
         private final boolean copy;
         private final long startNanos = System.nanoTime();
         private final List<Item> items = new ArrayList<>();
+        private Runnable sendKeys = () -> {};
         private @Nullable String openingError;
 
         Transfer(Call call, boolean copy) {
@@ -276,7 +281,37 @@ public final class MigrateCommand {
             call.waitFor(this);
             call.propagation().suppress();
             migrations.begin(database.number(), keys());
-            send(address, opening, items, commands, () -> retryForValkey(address, opening));
+            sendKeys = () -> send(address, opening, items, commands, () -> retryForValkey(address, opening));
+            // With a write quorum, the values are output like a reply: they may be uncommitted, or stale.
+            HeldReplies held = new HeldReplies(dataset.gate, session, this);
+            held.joinRound();
+            if (!dataset.gate.hasRounds() || held.submit(false)) {
+                sendKeys.run();
+            }
+        }
+
+        @Override
+        public void passed(ByteBuf piece) {
+            throw new IllegalStateException("a transfer holds no bytes");
+        }
+
+        @Override
+        public void released() {
+            betweenCommands(sendKeys);
+        }
+
+        @Override
+        public void discarded() {
+            betweenCommands(() -> {
+                migrations.end(database.number(), keys());
+                if (session.waiting == this) {
+                    dispatcher.blocked().endWait(session, NOT_COMMITTED);
+                }
+            });
+        }
+
+        private void betweenCommands(Runnable task) {
+            instance.clock.after(1, () -> dispatcher.scripts().afterwards(task));
         }
 
         private List<byte[]> keys() {

@@ -6,6 +6,7 @@ import static dev.vedette.commands.CommandFlag.MAY_REPLICATE;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.READONLY;
 import static dev.vedette.commands.CommandFlag.RUNS_SCRIPTS;
+import static dev.vedette.commands.CommandFlag.SHOWS_DATA;
 import static dev.vedette.commands.CommandFlag.WRITE;
 import static dev.vedette.commands.KeySpec.ACCESS_UPDATE;
 import static dev.vedette.commands.KeySpec.READ;
@@ -19,7 +20,9 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.gate.ReplyGate.Verdict;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
@@ -31,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The FCALL and FUNCTION commands. */
@@ -41,11 +45,16 @@ public final class FunctionCommands {
 
     private final ServerConfig config;
     private final PersistenceState persistence;
+    private final Dataset dataset;
     private final Scripting scripting;
 
-    public FunctionCommands(ServerConfig config, PersistenceState persistence, Scripting scripting) {
+    /** With a write quorum, the round of the last change of the libraries. */
+    private long changeRound;
+
+    public FunctionCommands(ServerConfig config, Dataset dataset, Scripting scripting) {
         this.config = config;
-        this.persistence = persistence;
+        this.dataset = dataset;
+        this.persistence = dataset.persistence;
         this.scripting = scripting;
     }
 
@@ -74,18 +83,18 @@ public final class FunctionCommands {
                                         .arity(3)
                                         .flags(NOSCRIPT, WRITE, RUNS_SCRIPTS)
                                         .tips(SHARDS, ALL_SUCCEEDED)
-                                        .runs(this::delete),
+                                        .runs(call -> change(call, this::delete)),
                                 subcommand("dump", "Returns all libraries as a payload for FUNCTION RESTORE.")
                                         .complexity("O(N) for N functions.")
                                         .arity(2)
-                                        .flags(NOSCRIPT)
+                                        .flags(NOSCRIPT, SHOWS_DATA)
                                         .runs(this::dump),
                                 subcommand("flush", "Removes all libraries.")
                                         .complexity("O(N) for N deleted functions.")
                                         .arity(-2)
                                         .flags(NOSCRIPT, WRITE)
                                         .tips(SHARDS, ALL_SUCCEEDED)
-                                        .runs(this::flush),
+                                        .runs(call -> change(call, this::flush)),
                                 Help.of(
                                                 "function",
                                                 "7.0.0",
@@ -126,17 +135,19 @@ public final class FunctionCommands {
                                         .arity(-3)
                                         .flags(NOSCRIPT, WRITE, DENYOOM, RUNS_SCRIPTS)
                                         .tips(SHARDS, ALL_SUCCEEDED)
-                                        .runs(this::load),
+                                        .runs(call -> change(call, this::load)),
                                 subcommand("restore", "Loads libraries from a FUNCTION DUMP payload.")
                                         .complexity("O(N) for N functions in the payload.")
                                         .arity(-3)
                                         .flags(NOSCRIPT, WRITE, DENYOOM, RUNS_SCRIPTS)
                                         .tips(SHARDS, ALL_SUCCEEDED)
-                                        .runs(this::restore),
+                                        .runs(call -> change(call, this::restore)),
                                 subcommand("stats", "Returns the running function and engine statistics.")
                                         .arity(2)
                                         .flags(NOSCRIPT, ALLOW_BUSY)
                                         .tips("nondeterministic_output", SHARDS, "response_policy:special")
+                                        .flagFinder((_, declared) ->
+                                                scripting.current() == null ? declared | SHOWS_DATA.bit() : declared)
                                         .runs(this::stats)));
     }
 
@@ -169,10 +180,29 @@ public final class FunctionCommands {
         }
     }
 
+    private void change(Call call, Consumer<Call> handler) {
+        changeRound = dataset.gate.joinRound(call.session());
+        handler.accept(call);
+    }
+
+    /** No round closes while a function runs, so FUNCTION STATS then waits only for an uncommitted change of the libraries. */
+    private void awaitLibraries(Call call) {
+        Verdict verdict = dataset.gate.checkRound(changeRound);
+        if (verdict == Verdict.DELAY) {
+            call.session().commitRound = Math.max(call.session().commitRound, changeRound);
+        } else if (verdict == Verdict.DISCARD && dataset.control.refusal != null) {
+            call.fail(dataset.control.refusal);
+        }
+    }
+
     private void stats(Call call) {
         ScriptRun run = scripting.current();
         if (run != null && run.isEval) {
             call.fail(scripting.busyError());
+        } else if (run != null) {
+            awaitLibraries(call);
+        }
+        if (call.failed()) {
             return;
         }
         Replies out = call.out();

@@ -18,8 +18,11 @@ import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.config.ConfigSaver;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.gate.OutputHold;
 import dev.vedette.store.state.instance.Endpoints;
 import dev.vedette.store.state.instance.Instance;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigCommands {
 
     private static final CommandFlag[] FLAGS = {ADMIN, NOSCRIPT, LOADING, STALE};
+    private static final long COMMIT_MILLIS_MAX = 10_000;
+    private static final String NOT_COMMITTED =
+            "write-quorum was not committed in time. Check that a majority of the voters is"
+                    + " reachable; the change may still take effect.";
 
     private final Instance instance;
     private final Dataset dataset;
@@ -131,36 +138,56 @@ public final class ConfigCommands {
             call.fail("ERR syntax error");
             return;
         }
-        if (dataset.persistence.loading && !dataset.persistence.loadingFromMaster && setsAppendOnly(call)) {
+        if (dataset.persistence.loading && !dataset.persistence.loadingFromMaster && sets(call, "appendonly")) {
             call.fail(Errors.LOADING); // the directive selects the files that are being loaded
             return;
         }
         String refusal = instance.config.set(words(call), call.session().isLocal(), dataset.persistence.isLoading());
         if (refusal != null) {
             call.fail(refusal);
-        } else if (endpoints.listening.isComplete() || !call.mayBlock()) {
-            call.out().ok();
-        } else {
-            replyWhenListening(call);
+            return;
+        }
+        Future<Void> commit = sets(call, "write-quorum") ? quorumCommit() : Future.succeededFuture();
+        if (call.mayBlock() && !(commit.isComplete() && endpoints.listening.isComplete())) {
+            replyWhenApplied(call, commit);
+            return;
+        }
+        call.out().ok();
+        if (!commit.isComplete()) {
+            OutputHold hold = new OutputHold(dataset.gate, call.session());
+            commit.onComplete(result ->
+                    hold.end(result.succeeded() ? null : result.cause().getMessage(), instance.log));
         }
     }
 
-    private static boolean setsAppendOnly(Call call) {
+    /** Returns the outcome of the pending change of the write quorum, which an earlier command may have requested. */
+    private Future<Void> quorumCommit() {
+        if (dataset.control.quorumChange.isComplete()) {
+            return Future.succeededFuture();
+        }
+        Promise<Void> outcome = Promise.promise();
+        dataset.control.quorumChange.onSuccess(outcome::tryComplete).onFailure(outcome::tryFail);
+        instance.clock.after(COMMIT_MILLIS_MAX, () -> outcome.tryFail(NOT_COMMITTED));
+        return outcome.future();
+    }
+
+    private static boolean sets(Call call, String directive) {
         for (int i = 2; i < call.argc(); i += 2) {
-            if (call.args().is(i, "appendonly")) {
+            if (call.args().is(i, directive)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Delays the reply until the new address is bound, because the client may connect to it immediately. */
-    private void replyWhenListening(Call call) {
-        PendingReply reply = new PendingReply(call);
-        endpoints.listening.onComplete(moved -> reply.complete(
-                moved.succeeded()
+    /** Delays the reply until a new write quorum is committed and a new address is bound, as the client may rely on either. */
+    private void replyWhenApplied(Call call, Future<Void> commit) {
+        PendingReply reply = new PendingReply(call, !commit.isComplete());
+        Future<?> applied = endpoints.listening.isComplete() ? commit : Future.all(commit, endpoints.listening);
+        applied.onComplete(result -> reply.complete(
+                result.succeeded()
                         ? null
-                        : "ERR CONFIG SET failed - " + moved.cause().getMessage()));
+                        : "ERR CONFIG SET failed - " + result.cause().getMessage()));
     }
 
     private void resetStat(Call call) {

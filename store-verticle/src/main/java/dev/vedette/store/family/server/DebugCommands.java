@@ -4,6 +4,7 @@ import static dev.vedette.commands.CommandFlag.ADMIN;
 import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.PROTECTED;
+import static dev.vedette.commands.CommandFlag.SHOWS_DATA;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
@@ -46,6 +47,9 @@ public final class DebugCommands {
     /** Subcommands that change the data or its replication history outside the change stream. */
     private static final Set<String> CHANGE_ONE_COPY =
             Set.of("reload", "loadaof", "populate", "replicate", "change-repl-id");
+
+    private static final Set<String> SHOW_DATA =
+            Set.of("digest", "digest-value", "htstats", "htstats-key", "listpack", "object", "quicklist");
 
     private static final String[] HELP = {
         "CHANGE-REPL-ID",
@@ -191,6 +195,10 @@ public final class DebugCommands {
                 .group("server")
                 .arity(-2)
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, PROTECTED)
+                .flagFinder((args, declared) ->
+                        args.count() > 1 && SHOW_DATA.contains(args.text(1).toLowerCase(Locale.ROOT))
+                                ? declared | SHOWS_DATA.bit()
+                                : declared)
                 .runs(this::run));
     }
 

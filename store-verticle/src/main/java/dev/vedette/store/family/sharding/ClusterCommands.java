@@ -6,6 +6,7 @@ import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.NOSCRIPT;
 import static dev.vedette.commands.CommandFlag.NO_ASYNC_LOADING;
+import static dev.vedette.commands.CommandFlag.SHOWS_DATA;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
@@ -54,7 +55,7 @@ public final class ClusterCommands {
                 ? null
                 : new Handlers(
                         new TopologyReplies(cluster.state, dataset),
-                        new SlotCommands(cluster.state, cluster.changes, cluster.moves),
+                        new SlotCommands(cluster.state, cluster.changes, cluster.steps),
                         new SlotStats(cluster.state),
                         new MembershipCommands(cluster, dataset, roles));
         declareSlotCommands();
@@ -95,15 +96,17 @@ public final class ClusterCommands {
                 .complexity(PER_SLOT);
         mutation("flushslots", "3.0.0", 2, "Unassigns all slots from a node.", in -> in.slots::flushSlots);
         mutation("setslot", "3.0.0", -4, "Binds a slot to a node.", in -> in.slots::setSlot);
-        query("countkeysinslot", "3.0.0", 3, "Counts the keys in a slot.", in -> in.slots::countKeys);
+        query("countkeysinslot", "3.0.0", 3, "Counts the keys in a slot.", in -> in.slots::countKeys)
+                .flags(SHOWS_DATA);
         query("getkeysinslot", "3.0.0", 4, "Lists keys in a slot.", in -> in.slots::getKeys)
+                .flags(SHOWS_DATA)
                 .complexity("O(N) for N keys requested.")
                 .tips(VARIES);
         query("keyslot", "3.0.0", 3, "Returns the hash slot of a key.", in -> in.slots::keySlot)
                 .flags(LOADING)
                 .complexity("O(N) for a key of N bytes.");
         query("slot-stats", "8.2.0", -4, "Counts the keys in each of the shard's slots.", in -> in.stats::run)
-                .flags(LOADING)
+                .flags(LOADING, SHOWS_DATA)
                 .complexity("O(N*log(N)) for N slots.")
                 .tips(VARIES, "request_policy:all_shards");
     }

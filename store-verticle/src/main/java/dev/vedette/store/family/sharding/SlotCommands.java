@@ -2,13 +2,12 @@ package dev.vedette.store.family.sharding;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.controller.agent.SlotSteps;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.sharding.ClusterState;
 import dev.vedette.store.sharding.MapChanges;
 import dev.vedette.store.sharding.SlotLayout;
-import dev.vedette.store.sharding.SlotMove;
-import dev.vedette.store.sharding.SlotMoves;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotMark;
@@ -20,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The CLUSTER subcommands that inspect slots or change their owners. */
-record SlotCommands(ClusterState state, MapChanges changes, SlotMoves moves) {
+record SlotCommands(ClusterState state, MapChanges changes, SlotSteps steps) {
     private static final String INVALID_SLOT = "ERR Invalid or out of range slot";
     private static final int SCAN_STEP = 1024;
 
@@ -83,7 +82,7 @@ record SlotCommands(ClusterState state, MapChanges changes, SlotMoves moves) {
             if (!call.inTransaction()
                     && !shard.ledBy(layout.nodeId())
                     && !layout.map().masterOf(shard).failed()) {
-                slots.andNot(layout.slotsOf(shard).bits());
+                slots.andNot(shard.slots().bits());
             }
         }
         if (slots.isEmpty()) {
@@ -100,7 +99,7 @@ record SlotCommands(ClusterState state, MapChanges changes, SlotMoves moves) {
         } else if (own == null || !state.layout().isMaster()) {
             call.out().ok();
         } else {
-            changes.commit(call, new MapChange.DeleteSlots(state.layout().slotsOf(own)));
+            changes.commit(call, new MapChange.DeleteSlots(own.slots()));
         }
     }
 
@@ -130,11 +129,8 @@ record SlotCommands(ClusterState state, MapChanges changes, SlotMoves moves) {
     }
 
     private void mark(Call call, SlotMark mark) {
-        SlotMove move = mark.importing()
-                ? new SlotMove(mark.slot(), mark.peerShardId(), mark.shardId(), false)
-                : new SlotMove(mark.slot(), mark.shardId(), mark.peerShardId(), false);
-        if (call.mayBlock() && moves.apply(move)) {
-            call.out().ok();
+        if (call.mayBlock()) {
+            changes.run(call, (_, done) -> steps.mark(mark, done));
         } else {
             changes.commit(call, new MapChange.MarkSlot(mark));
         }
@@ -145,20 +141,17 @@ record SlotCommands(ClusterState state, MapChanges changes, SlotMoves moves) {
         if (to == null) {
             return;
         }
-        SlotLayout layout = state.layout();
-        Shard owner = layout.owner(slot);
-        if (layout.owns(slot) && !to.id().equals(own.id()) && call.db().slotSize(slot) > 0) {
-            call.fail("ERR Can't assign hashslot " + slot
-                    + " to a different node while I still hold keys for this hash slot.");
-        } else if (owner != null && owner.id().equals(to.id()) && !layout.isMarked(slot)) {
-            // redis-cli sends this command to every master; only the first one changes the map.
-            call.out().ok();
-        } else if (owner != null && call.mayBlock() && moves.apply(new SlotMove(slot, owner.id(), to.id(), true))) {
-            call.out().ok();
+        String refusal = steps.assignmentRefusal(slot, to.id());
+        if (refusal != null) {
+            call.fail("ERR " + refusal);
+            return;
+        }
+        if (to.id().equals(own.id())) {
+            state.claim(slot);
+        }
+        if (call.mayBlock()) {
+            changes.run(call, (awaited, done) -> steps.assign(slot, to.id(), awaited, done));
         } else {
-            if (to.id().equals(own.id())) {
-                state.claim(slot);
-            }
             changes.commit(call, new MapChange.AssignSlot(slot, to.id()));
         }
     }

@@ -60,8 +60,8 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         line.append(' ').append(master ? "-" : shard.leader().nodeId());
         line.append(" 0 ").append(isSelf(node) || hasFailed(node) ? 0 : state.lastContactMillis());
         line.append(' ').append(shard.epoch()).append(hasFailed(node) ? " disconnected" : " connected");
-        if (master && !state.layout().slotsOf(shard).isEmpty()) {
-            line.append(' ').append(state.layout().slotsOf(shard));
+        if (master && !shard.slots().isEmpty()) {
+            line.append(' ').append(shard.slots());
         }
         if (master && isSelf(node)) {
             for (SlotMark mark : state.layout().marks()) {
@@ -78,7 +78,7 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         SlotLayout layout = state.layout();
         Map<SlotRange, Shard> ranges = new TreeMap<>(Comparator.comparingInt(SlotRange::first));
         for (Shard shard : layout.map().shards().values()) {
-            state.layout().slotsOf(shard).ranges().forEach(range -> ranges.put(range, shard));
+            shard.slots().ranges().forEach(range -> ranges.put(range, shard));
         }
         Replies out = call.out();
         out.array(ranges.size());
@@ -125,8 +125,8 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         for (Shard shard : state.layout().map().shards().values()) {
             out.map(2);
             out.bulk("slots");
-            out.array(2L * state.layout().slotsOf(shard).ranges().size());
-            for (SlotRange range : state.layout().slotsOf(shard).ranges()) {
+            out.array(2L * shard.slots().ranges().size());
+            for (SlotRange range : shard.slots().ranges()) {
                 out.integer(range.first());
                 out.integer(range.last());
             }

@@ -101,7 +101,7 @@ public final class ControlledStore implements Store {
         agent.onMap(map -> failover.mapChanged());
         dataset.appendOnly.progress.onProgress(agent::diskAdvanced);
         dataset.control.info = () -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0);
-        config.onChange(changed -> directive.changed(agent), "write-quorum");
+        config.onChange(changed -> directive.changed(agent, dataset.control), "write-quorum");
         config.onChange(changed -> reconfigured(false), OwnEndpoint.DIRECTIVES.toArray(String[]::new));
         config.onChange(changed -> reconfigured(agent.map() != null), "dir", "port", "tls-port");
     }

@@ -2,11 +2,13 @@ package dev.vedette.store.replication.control;
 
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.store.replication.role.Roles;
+import dev.vedette.store.state.change.ControlState;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.instance.Timers;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.WriteQuorum;
+import io.vertx.core.Promise;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,7 @@ final class QuorumDirective {
 
     /** Handles CONFIG SET. Returns null, or the reason for refusing it. */
     @Nullable
-    String changed(ControlAgent agent) {
+    String changed(ControlAgent agent, ControlState control) {
         ClusterMap map = agent.map();
         WriteQuorum wanted = agent.store().wantedQuorum();
         if (map == null) {
@@ -52,10 +54,16 @@ final class QuorumDirective {
             if (agent.store().replication().isReplica() && !map.sharded()) {
                 return "the write quorum applies to the whole replication group; change it on the master";
             }
+            Promise<Void> commit = Promise.promise();
+            control.quorumChange = commit.future();
             agent.submit(new MapChange.SetWriteQuorum(wanted), error -> {
                 ClusterMap now = agent.state().map();
                 if (error != null && now != null && !now.writeQuorum().equals(wanted)) {
                     instance.log.log(Level.WARNING, "write-quorum " + wanted + " was not applied: " + error);
+                    instance.clock.after(1, () -> commit.tryFail("write-quorum was not changed: " + error));
+                } else {
+                    instance.clock.after(
+                            1, commit::tryComplete); // the client must not resume while the map is being applied
                 }
             });
         }

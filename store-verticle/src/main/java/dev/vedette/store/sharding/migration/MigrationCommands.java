@@ -182,14 +182,13 @@ public final class MigrationCommands {
             require(outcome.accepted(), "ERR " + outcome.refusal());
         }
         DeferredReply reply = DeferredReply.of(call, call.wallMillis() + COMMIT_MILLIS_MAX);
-        host.afterSlotMoves()
-                .execute(() -> submit(requested, 1, refusal -> {
-                    if (refusal == null) {
-                        reply.send(success);
-                    } else {
-                        reply.fail("ERR " + refusal);
-                    }
-                }));
+        submit(requested, 1, refusal -> {
+            if (refusal == null) {
+                reply.send(success);
+            } else {
+                reply.fail("ERR " + refusal);
+            }
+        });
     }
 
     /** Begin names the versions of both shards, so it is computed again if one of them has changed for another reason. */

@@ -14,7 +14,6 @@ import dev.vedette.store.state.memory.MemoryHeadroom;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Migration;
 import dev.vedette.topology.quorum.Role;
-import java.util.concurrent.Executor;
 
 /** The parts of the server that migrations use. */
 public record MigrationHost(
@@ -25,7 +24,6 @@ public record MigrationHost(
         CommandTable<Command> commands,
         Dispatcher dispatcher,
         ControlAgent agent,
-        Executor afterSlotMoves,
         Saving saving,
         SnapshotEnvironment environment,
         PeerLink.Dialer dialer) {

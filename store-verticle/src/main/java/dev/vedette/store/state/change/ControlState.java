@@ -1,5 +1,6 @@
 package dev.vedette.store.state.change;
 
+import io.vertx.core.Future;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -19,6 +20,9 @@ public final class ControlState {
 
     /** Whether this cluster-mode node refuses commands because it has no role yet. */
     public boolean awaitsClusterRole;
+
+    /** The commit of the last change of {@code write-quorum}. It fails with a reason for the client. */
+    public Future<Void> quorumChange = Future.succeededFuture();
 
     /** Supplies the quorum fields of INFO replication. */
     public Supplier<Map<String, String>> info = Map::of;

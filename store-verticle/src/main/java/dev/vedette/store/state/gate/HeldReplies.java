@@ -50,6 +50,7 @@ public final class HeldReplies {
     private long batchedBytes;
     private int pausingBatches;
     private long checkedWrite;
+    private long joinedRound;
     private boolean registered;
     private boolean closed;
 
@@ -71,6 +72,11 @@ public final class HeldReplies {
         if (epoch == NO_EPOCH) {
             epoch = gate.epoch();
         }
+    }
+
+    /** Makes output that bypasses the client's connection wait for the open round, even if the connection submits its own first. */
+    public void joinRound() {
+        joinedRound = gate.joinRound(client);
     }
 
     /** Releases the binding of {@link #begin}. Call when the client has no output that has not been submitted or sent. */
@@ -98,7 +104,11 @@ public final class HeldReplies {
 
     /** Returns true if the client's buffered replies pass now, so that the caller may send them without a copy. */
     public boolean passesNow() {
-        return !closed && writes == null && isEmpty() && gate.check(position()) == Verdict.PASS;
+        return !closed
+                && writes == null
+                && isEmpty()
+                && client.outputHolds == 0
+                && gate.check(position()) == Verdict.PASS;
     }
 
     /** Returns true if the client has written since its output was last checked, as under CLIENT REPLY OFF. */
@@ -108,13 +118,13 @@ public final class HeldReplies {
 
     /** Returns true if a message from the running command may be sent without a check at the end of that command. */
     public boolean isOpen() {
-        return !closed && isEmpty() && client.commitRound == 0 && gate.isOpen();
+        return !closed && isEmpty() && client.commitRound == 0 && client.outputHolds == 0 && gate.isOpen();
     }
 
     private Position position() {
         begin();
         checkedWrite = client.changedSequence;
-        return gate.end(epoch, checkedWrite, client.commitRound);
+        return gate.end(epoch, checkedWrite, Math.max(joinedRound, client.commitRound));
     }
 
     /**
@@ -171,7 +181,7 @@ public final class HeldReplies {
                 outlet.discarded();
                 return false;
             }
-            if (verdict != Verdict.PASS) {
+            if (verdict != Verdict.PASS || client.outputHolds > 0) {
                 break;
             }
             batches.remove();

@@ -1,6 +1,7 @@
 package dev.vedette.store.state.gate;
 
 import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,13 +89,29 @@ public final class ReplyGate {
         acknowledged();
     }
 
+    /** Returns whether output waits for a write quorum. */
+    public boolean hasRounds() {
+        return commits.isEnabled();
+    }
+
+    /** Makes the client's output wait for the open round, and returns that round, or 0 without a write quorum. */
+    public long joinRound(Session client) {
+        commits.await(client);
+        return hasRounds() ? client.commitRound : 0;
+    }
+
+    /** Returns the verdict on output that waits only for this round. */
+    public Verdict checkRound(long round) {
+        return round == 0 ? Verdict.PASS : commits.check(round);
+    }
+
     Position end(long replyEpoch, long writeSequence, long round) {
         return new Position(replyEpoch, changes.offset(), changes.sequence(), writeSequence, round);
     }
 
     /** Returns the verdict of all readers. */
     Verdict check(Position position) {
-        Verdict strictest = position.round == 0 ? Verdict.PASS : commits.check(position.round);
+        Verdict strictest = checkRound(position.round);
         for (int i = 0; i < readers.size(); i++) {
             Verdict verdict = check(position, readers.get(i));
             strictest = verdict.compareTo(strictest) > 0 ? verdict : strictest;

@@ -14,6 +14,10 @@ public abstract class DeferredExec implements Session.Wait {
         out.truncate(start);
     }
 
+    protected final boolean holdsExecReply() {
+        return execReply != null;
+    }
+
     /** Writes the held reply, or the error in its place. Writes nothing if the reply was sent without being held. */
     protected final void writeExecReply(Replies out, @Nullable String error) {
         if (execReply != null && error != null) {

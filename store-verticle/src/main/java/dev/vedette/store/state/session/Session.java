@@ -56,6 +56,8 @@ public final class Session {
 
     /** In quorum mode, the round that must be committed before the client's buffered output is sent; 0 for none. */
     public long commitRound;
+    /** The number of uncommitted changes of the map for which the client's output waits. */
+    public int outputHolds;
     /** Whether the client's next command is waiting for CLIENT PAUSE to end. */
     public boolean postponed;
 
