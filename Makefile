@@ -2,13 +2,19 @@
 MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
-# `make test` runs these random tests with their first seeds only, and `make test-long` with all.
+# `make test` runs these random tests with their first seeds only.
 SHORT_ROUNDS = -Dvedette.sim.seeds=2000 -Dvedette.cuts=250 -Dvedette.model.sequences=20
+# The long rounds start at a new seed on each run. FIRST_SEED=N repeats a run, and SEED=N replays one seed.
+ifndef FIRST_SEED
+FIRST_SEED := $(shell echo $$(($$(od -An -N4 -tu4 /dev/urandom) % 1000000000 + 1)))
+endif
+PRINT_SEEDS = $(if $(SEED),,@echo "$@: seeds start at $(FIRST_SEED). Repeat with 'make $@ FIRST_SEED=$(FIRST_SEED)', or replay one with 'make $@ SEED=N'.")
+SIM_SEEDS = $(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.sim.first=$(FIRST_SEED))
 
 .PHONY: test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
-.PHONY: bench format sim-controller test-history-round test-long test-power-cuts test-times
+.PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times
 
 ##@ Start here
 
@@ -79,28 +85,35 @@ clean: ## Delete the build output.
 ##@ Long rounds, upgrade and packaging tests
 
 # test-history comes first, because it needs the AOT caches, which test-one deletes.
-test-long: ## Run all targets of this group but test-release, even if one fails. Needs root; several hours.
+test-long: ## Run all targets of this group but test-release with new seeds, even if one fails. Needs root; several hours.
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
-	$(MAKE) -j1 --keep-going test-history sim sim-controller test-power-cuts test-model test-control-plane test-resharding test-drill \
+	$(MAKE) -j1 --keep-going test-history sim sim-controller sim-migration test-power-cuts test-model test-control-plane test-resharding test-drill \
 		test-embedded-soak test-hosts test-upgrade test-packages test-image test-kubernetes
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
 	bench/check_history.py $(ARGS)
 
-sim: ## Run the Sentinel simulation: all 10,000 seeds, or one with a transcript (SEED=42).
-	$(MVN) -q -Dquick -pl sentinel-verticle -am test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false \
-		$(if $(SEED),-Dvedette.sim.seed=$(SEED))
+sim: ## Run the Sentinel simulation: 10,000 new seeds, or one with a transcript (SEED=42).
+	$(PRINT_SEEDS)
+	$(MVN) -q -Dquick -pl sentinel-verticle -am test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false $(SIM_SEEDS)
 
-sim-controller: ## Simulate quorum mode and cluster mode: 10,000 seeds in 2 min, or one with a transcript (SEED=42).
-	@$(MAKE) test-one T=ControllerSimulationTest ARGS="$(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.controller.seeds=10000)"
+sim-controller: ## Simulate quorum mode and cluster mode: 10,000 new seeds in 6 min, or one with a transcript (SEED=42).
+	$(PRINT_SEEDS)
+	@$(MAKE) test-one T=ControllerSimulationTest ARGS="$(SIM_SEEDS) -Dvedette.controller.seeds=10000"
 
-test-power-cuts: ## Simulate 1,000 power losses during AOF writes and rewrites.
-	@$(MAKE) test-one T=PowerCutTest
+sim-migration: ## Simulate the phases of slot migration: 10,000 new seeds, or one with a transcript (SEED=42).
+	$(PRINT_SEEDS)
+	@$(MAKE) test-one T=MigrationSimulationTest ARGS="$(SIM_SEEDS) -Dvedette.sim.seeds=10000"
 
-test-model: ## Check 1,000 seeded sequences of operator actions against a model; 5 min. SEED=42 replays one.
+test-power-cuts: ## Simulate power losses during AOF writes and rewrites, with 1,000 new seeds. SEED=42 replays one.
+	$(PRINT_SEEDS)
+	@$(MAKE) test-one T=PowerCutTest ARGS="$(if $(SEED),-Dvedette.cut=$(SEED),$(SIM_SEEDS))"
+
+test-model: ## Check 1,000 new sequences of operator actions against a model; 5 min. SEED=42 replays one.
+	$(PRINT_SEEDS)
 	@$(MAKE) test-one T=OperatorActionsIT \
-		ARGS="$(if $(SEED),-Dvedette.model.seed=$(SEED) -Dvedette.model.sequences=1,-Dvedette.model.sequences=1000)"
+		ARGS="-Dvedette.model.seed=$(or $(SEED),$(FIRST_SEED)) -Dvedette.model.sequences=$(if $(SEED),1,1000)"
 
 test-control-plane: ## Check the Raft log's size over 100,000 changes, and the control traffic of 1,000 simulated nodes; 3 min.
 	@$(MAKE) test-one T=ConsensusMemberIT ARGS=-Dvedette.raft.changes=100000
@@ -111,7 +124,8 @@ test-resharding: ## Slot migrations with killed nodes, a 500 MB key, TLS and a w
 		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
 test-drill: ## Rehearse the runbook three times on a quorum group and on a cluster. Needs root for the full disk; 15 min. SEED=42 sets the order.
-	@$(MAKE) test-one T=RunbookDrillIT ARGS="-Dvedette.drill.rounds=3 -Dvedette.drill.shards=2 -Dvedette.drill.seed=$(or $(SEED),2)"
+	$(PRINT_SEEDS)
+	@$(MAKE) test-one T=RunbookDrillIT ARGS="-Dvedette.drill.rounds=3 -Dvedette.drill.shards=2 -Dvedette.drill.seed=$(or $(SEED),$(FIRST_SEED))"
 
 test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rounds of kill, partition and heal; 7 min.
 	@$(MAKE) test-one T=LeakSoakIT ARGS=-Dvedette.soak.starts=500

@@ -25,7 +25,8 @@ class MigrationSimulationTest {
         long aborts = 0;
         long failovers = 0;
         long replies = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
+        long first = Long.getLong("vedette.sim.first", 0);
+        for (long seed = first; seed < first + SEEDS; seed++) {
             Simulation simulation = new Simulation(seed, null);
             recovered += run(simulation, seed) ? 1 : 0;
             commits += simulation.commits;

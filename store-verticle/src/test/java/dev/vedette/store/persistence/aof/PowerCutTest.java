@@ -44,14 +44,15 @@ class PowerCutTest {
 
     @Test
     void nothingThatTheDiskHadIsMissing() throws IOException {
-        int first = Integer.getInteger("vedette.cut", 0);
-        int end = first == 0 ? SEEDS : first + 1;
+        Integer only = Integer.getInteger("vedette.cut");
+        int first = only != null ? only : Integer.getInteger("vedette.sim.first", 0);
+        int end = first + (only != null ? 1 : SEEDS);
         for (int seed = first; seed < end; seed++) {
             try {
                 new Run(seed, Policy.ALWAYS).lives();
                 new Run(seed, Policy.EVERYSEC).lives();
             } catch (AssertionError | IOException | RuntimeException e) {
-                throw new AssertionError("to replay it: -Dvedette.cut=" + seed, e);
+                throw new AssertionError("to replay it: make test-power-cuts SEED=" + seed, e);
             }
         }
     }
