@@ -1,5 +1,7 @@
 package dev.vedette.consensus;
 
+import java.util.function.BooleanSupplier;
+import java.util.Set;
 import dev.vedette.controller.Voter;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -39,22 +41,36 @@ import org.jspecify.annotations.Nullable;
 final class CarrierRpc implements RaftServerRpc, ServerFactory {
 
     private static final long RETRY_SNAPSHOT_MS = 100;
+private static final long CHECK_PERIOD_MS = 50;
 
-    /** Sends a request from any thread, and returns the payload of its reply. */
+    /** Sends a {@link PolledRequest} from any thread, and returns the payload of its reply. */
     interface Sender {
-        CompletableFuture<Buffer> send(Voter to, Envelope.Kind kind, Buffer payload, long timeoutMs);
+        CompletableFuture<Buffer> send(Voter to, Envelope.Kind kind, Buffer payload, long timeoutMs, Runnable alive);
+    }
+
+    /** This voter in the role of a candidate. */
+    interface Candidate {
+        boolean isCandidateIn(long term);
+
+        /** Blocks until its vote for itself is durable. */
+        void syncVote() throws IOException;
     }
 
     private final Sender sender;
-    private final long electionTimeoutMs;
+    private final ElectionTimeout timeout;
+    private final ElectionGuard guard;
+    private final Candidate self;
+    private final Set<RaftPeerId> lastSentHeartbeat = ConcurrentHashMap.newKeySet();
     private final Map<RaftPeerId, Voter> peers = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
-    private final Map<Long, CompletableFuture<Buffer>> inFlight = new ConcurrentHashMap<>();
+    private final Set<CompletableFuture<Buffer>> inFlight = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean open;
 
-    CarrierRpc(Sender sender, long electionTimeoutMs) {
-        this.electionTimeoutMs = electionTimeoutMs;
+    CarrierRpc(Sender sender, ElectionTimeout timeout, ElectionGuard guard, Candidate self) {
+this.timeout = timeout;
+this.guard = guard;
+this.self = self;
         this.sender = sender;
     }
 
@@ -66,7 +82,18 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     /** Makes the leader send its commit index now, so that followers need not wait for the next heartbeat. */
     void announceCommit() {
         appenders.values().removeIf(appender -> !appender.getServer().getInfo().isLeader());
-        appenders.values().forEach(LogAppender::triggerHeartbeat);
+        lastSentHeartbeat.retainAll(appenders.keySet());
+        appenders.forEach((id, appender) -> {
+            // A triggered heartbeat precedes waiting entries. With slow round trips, they would never be sent.
+            if (!lastSentHeartbeat.contains(id) || !hasEntriesToSend(appender)) {
+                appender.triggerHeartbeat();
+            }
+        });
+    }
+
+    /** Unlike {@link LogAppender#hasAppendEntries}, this takes no lock, so the event loop may call it. */
+    private static boolean hasEntriesToSend(LogAppender appender) {
+        return appender.getFollower().getNextIndex() <= appender.getRaftLog().getFlushIndex();
     }
 
     /** Returns the milliseconds since this leader last received a reply from the voter. */
@@ -86,11 +113,29 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return RequestVoteReplyProto.parseFrom(call(Envelope.Kind.REQUEST_VOTE, request.getServerRequest(), request));
+        long term = request.getCandidateTerm();
+        if (request.getPreVote()) {
+            guard.mayCampaignAfter(term);
+            if (guard.isBusy()) {
+                throw new IOException("a leader or a candidate is waiting for this voter");
+            }
+        }
+        CompletableFuture<Buffer> reply = send(Envelope.Kind.REQUEST_VOTE, request.getServerRequest(), request, () -> {});
+        if (!request.getPreVote()) {
+            self.syncVote();
+        }
+        // Ratis does not reply to the winner until its own election has ended.
+        return RequestVoteReplyProto.parseFrom(await(reply, () -> self.isCandidateIn(term)));
     }
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
+        RaftPeerId follower = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
+        if (request.getEntriesCount() == 0) {
+            lastSentHeartbeat.add(follower);
+        } else {
+            lastSentHeartbeat.remove(follower);
+        }
         return AppendEntriesReplyProto.parseFrom(
                 call(Envelope.Kind.APPEND_ENTRIES, request.getServerRequest(), request));
     }
@@ -118,25 +163,50 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
                 call(Envelope.Kind.START_ELECTION, request.getServerRequest(), request));
     }
 
+    /** Sends a leader's request. A follower that is waiting for its disk still counts towards the leader's majority. */
     private byte[] call(Envelope.Kind kind, RaftRpcRequestProto header, MessageLite request) throws IOException {
+        RaftPeerId follower = RaftPeerId.valueOf(header.getReplyId());
+        LogAppender appender = appenders.get(follower);
+        Runnable alive = () -> {
+            timeout.heartbeat(follower.toString());
+            if (appender != null) {
+                appender.getFollower().updateLastRpcResponseTime();
+            }
+        };
+        byte[] reply = await(send(kind, header, request, alive), () -> true);
+        alive.run();
+        return reply;
+    }
+
+    private CompletableFuture<Buffer> send(Envelope.Kind kind, RaftRpcRequestProto header, MessageLite request, Runnable alive) throws IOException {
         Voter to = peers.get(RaftPeerId.valueOf(header.getReplyId()));
         if (!open || to == null) {
             throw new IOException("not connected");
         }
-        long timeoutMs = electionTimeoutMs * (kind == Envelope.Kind.INSTALL_SNAPSHOT ? 10 : 2);
-        CompletableFuture<Buffer> reply = sender.send(to, kind, Buffer.buffer(request.toByteArray()), timeoutMs);
-        long thread = Thread.currentThread().threadId();
-        inFlight.put(thread, reply);
+        long timeoutMs = timeout.millis() * (kind == Envelope.Kind.INSTALL_SNAPSHOT ? 10 : 2);
+        return sender.send(to, kind, Buffer.buffer(request.toByteArray()), timeoutMs, alive);
+    }
+
+    private byte[] await(CompletableFuture<Buffer> reply, BooleanSupplier needed) throws IOException {
+        inFlight.add(reply);
         try {
-            return reply.get(timeoutMs, TimeUnit.MILLISECONDS).getBytes();
+            for (long waitedMs = 0; ; waitedMs += CHECK_PERIOD_MS) {
+                try {
+                    return reply.get(CHECK_PERIOD_MS, TimeUnit.MILLISECONDS).getBytes();
+                } catch (TimeoutException pending) {
+                    if (!open || !needed.getAsBoolean() || waitedMs > PolledRequest.LIMIT_MS) {
+                        throw pending;
+                    }
+                }
+            }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
         } catch (ExecutionException | TimeoutException | CancellationException failure) {
             // A plain IOException makes Ratis retry. An InterruptedIOException would stop its log appender.
-            throw new IOException("request to " + to.address() + " failed", failure);
+            throw new IOException("the request failed", failure);
         } finally {
-            inFlight.remove(thread);
+            inFlight.remove(reply);
         }
     }
 
@@ -149,7 +219,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     public void close() {
         open = false;
         closed.countDown();
-        inFlight.values().forEach(reply -> reply.cancel(false));
+        inFlight.forEach(reply -> reply.cancel(false));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.vedette.consensus;
 
+import java.util.function.BiFunction;
+import dev.vedette.file.Fsync;
 import dev.vedette.consensus.Envelope.Kind;
 import dev.vedette.controller.Identity;
 import dev.vedette.controller.Log;
@@ -42,9 +44,12 @@ public final class ConsensusMember implements Log {
     private final long requestTimeoutMs;
     private final Peers peers;
     private final Workers workers;
+private final SlowRequests slowRequests;
     private final Lifecycle lifecycle;
     private final AtomicBoolean refreshQueued = new AtomicBoolean();
     private final Map<Buffer, Future<Buffer>> uncommitted = new HashMap<>();
+private final Map<Buffer, Future<Buffer>> proposed = new HashMap<>();
+private final Map<Voter, Future<Buffer>> invitations = new HashMap<>();
     private Runnable changed = () -> {};
     private @Nullable String suspension;
     private String address = "";
@@ -61,12 +66,17 @@ public final class ConsensusMember implements Log {
 
     /** @param electionTimeoutMs the shortest time without a heartbeat after which a follower starts an election */
     public ConsensusMember(Context context, Path directory, long electionTimeoutMs, Carrier carrier) {
+this(context, directory, electionTimeoutMs, carrier, Fsync::path);
+}
+
+ConsensusMember(Context context, Path directory, long electionTimeoutMs, Carrier carrier, DirectorySync.Call fsync) {
         this.context = context;
         this.directory = directory;
         requestTimeoutMs = Math.max(3_000, 6 * electionTimeoutMs);
         peers = new Peers(context, carrier, this::self);
         workers = new Workers(context);
-        lifecycle = new Lifecycle(directory, electionTimeoutMs, this::sender, this::queueRefresh);
+slowRequests = new SlowRequests(context.owner());
+        lifecycle = new Lifecycle(directory, electionTimeoutMs, this::sender, fsync, this::queueRefresh);
     }
 
     @Override
@@ -147,8 +157,10 @@ public final class ConsensusMember implements Log {
 
     @Override
     public Future<Verdict> propose(MapChange change) {
-        return toLeader(Kind.PROPOSE, Payloads.write(change), requestTimeoutMs)
-                .map(reply -> Payloads.read(reply, Verdict.class));
+        Buffer payload = Payloads.write(change);
+        // The controller repeats open proposals. During a slow commit, the repeats would use up the carrier's connections.
+        Future<Buffer> reply = proposed.computeIfAbsent(payload, _ -> toLeader(Kind.PROPOSE, payload, requestTimeoutMs));
+        return reply.andThen(_ -> proposed.remove(payload, reply)).map(verdict -> Payloads.read(verdict, Verdict.class));
     }
 
     @Override
@@ -198,12 +210,18 @@ public final class ConsensusMember implements Log {
         if (!request.toId().equals(state.id())) {
             throw new ConsensusException("voter " + request.toId() + " no longer exists at " + address);
         }
+        RaftReplica replica = state.replica();
+        if (replica != null && (request.kind() == Kind.APPEND_ENTRIES || request.kind() == Kind.POLL)) {
+            replica.timeout.heartbeat(request.from().id());
+        }
+        if (request.kind() == Kind.POLL) {
+            return slowRequests.poll(request.payload());
+        }
         if (request.kind() == Kind.JOIN) {
             contacted(request.from());
-            return enter(Payloads.read(request.payload(), Founding.class), state.id())
-                    .map(Buffer.buffer());
+            Founding founding = Payloads.read(request.payload(), Founding.class);
+            return slowRequests.run(request, () -> enter(founding, state.id()).map(Buffer.buffer()));
         }
-        RaftReplica replica = state.replica();
         if (replica == null || !request.groupId().equals(state.groupId())) {
             throw new ConsensusException(address + " is not a running voter of this group");
         }
@@ -216,7 +234,7 @@ public final class ConsensusMember implements Log {
                 if (request.kind() != Kind.REQUEST_VOTE) {
                     contacted(request.from());
                 }
-                yield workers.call(() -> replica.handle(request.kind(), request.payload()));
+                yield slowRequests.run(request, () -> workers.call(() -> replica.handle(request.kind(), request.payload())));
             }
         };
     }
@@ -257,7 +275,7 @@ public final class ConsensusMember implements Log {
             // Every voter repeats an open proposal. Appending each repeat would slow a busy leader down further.
             Future<Buffer> verdict =
                     uncommitted.computeIfAbsent(payload, _ -> workers.await(() -> replica.propose(payload)));
-            verdict.timeout(requestTimeoutMs, TimeUnit.MILLISECONDS)
+            verdict.timeout(LeaderRequest.EXTENSION * requestTimeoutMs, TimeUnit.MILLISECONDS)
                     .onComplete(_ -> uncommitted.remove(payload, verdict));
             return verdict;
         }
@@ -276,7 +294,15 @@ public final class ConsensusMember implements Log {
     }
 
     private Future<?> invite(Voter voter, Founding founding) {
-        return peers.send(voter, Kind.JOIN, "", Payloads.write(founding), 2 * requestTimeoutMs);
+        Future<Buffer> joined = invitations.computeIfAbsent(voter, _ -> sendPolled(voter, Kind.JOIN, "", Payloads.write(founding), 2 * requestTimeoutMs, () -> {}));
+        return joined.onComplete(_ -> invitations.remove(voter, joined));
+    }
+
+    private Future<Buffer> sendPolled(Voter to, Kind kind, String groupId, Buffer payload, long timeoutMs, Runnable alive) {
+        BiFunction<Kind, Buffer, Future<Buffer>> send = (type, body) -> suspension == null && !closed
+                ? peers.send(to, type, groupId, body, timeoutMs)
+                : Future.failedFuture(Objects.requireNonNullElse(suspension, "the voter has stopped"));
+        return new PolledRequest(context.owner(), send, alive).run(kind, payload);
     }
 
     /** Only an up-to-date leader can tell that a voter is out of the group for good. */
@@ -291,11 +317,9 @@ public final class ConsensusMember implements Log {
     }
 
     private CarrierRpc.Sender sender(String groupId) {
-        return (to, kind, payload, timeoutMs) -> {
+        return (to, kind, payload, timeoutMs, alive) -> {
             CompletableFuture<Buffer> reply = new CompletableFuture<>();
-            context.runOnContext(v -> (suspension == null
-                            ? peers.send(to, kind, groupId, payload, timeoutMs)
-                            : Future.<Buffer>failedFuture(suspension))
+            context.runOnContext(v -> sendPolled(to, kind, groupId, payload, timeoutMs, alive)
                     .onSuccess(reply::complete)
                     .onFailure(reply::completeExceptionally));
             return reply;

@@ -21,7 +21,7 @@ record Envelope(Kind kind, String toId, String groupId, Voter from, Buffer paylo
     private static final byte OK = '+';
     private static final byte ERROR = '-';
 
-    /** The request types. The first four carry Ratis's protocol buffers, the others JSON. */
+    /** The request types. The first four carry Ratis's protocol buffers, POLL a digest, and the others JSON. */
     enum Kind {
         REQUEST_VOTE('V'),
         APPEND_ENTRIES('A'),
@@ -31,7 +31,8 @@ record Envelope(Kind kind, String toId, String groupId, Voter from, Buffer paylo
         JOIN('J'),
         CHECK_MEMBERSHIP('M'),
         PROPOSE('P'),
-        CHANGE_VOTERS('C');
+        CHANGE_VOTERS('C'),
+ POLL('W');
 
         private final byte code;
 

@@ -13,26 +13,35 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one idempotent request to the leader until it succeeds or times out. It is sent again after a failure, and at
- * once to a new leader, because a paused leader never replies. Runs on the member's context.
+ * once to a new leader, because a paused leader never replies. The timeout is extended while a leader is working on
+ * the request, because its disks may be slow. Runs on the member's context.
  */
 final class LeaderRequest {
+
+    /** The extended timeout, as a multiple of the plain one. */
+    static final int EXTENSION = 10;
+
+    /** An attempt that fails sooner was refused, and did not time out. */
+    private static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long CHECK_PERIOD_MS = 20;
     private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Supplier<VoterStatus> status;
     private final Function<Voter, Future<Buffer>> send;
-    private final long deadlineNs;
+    private final long startNs = System.nanoTime();
+private final long timeoutNs;
     private final Promise<Buffer> result = Promise.promise();
     private @Nullable Voter target;
     private boolean inFlight;
+private boolean refused;
     private long sentNs;
     private String lastFailure = "";
 
     private LeaderRequest(Supplier<VoterStatus> status, Function<Voter, Future<Buffer>> send, long timeoutMs) {
         this.status = status;
         this.send = send;
-        this.deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        this.timeoutNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }
 
     static Future<Buffer> run(
@@ -48,7 +57,7 @@ final class LeaderRequest {
         Voter leader = now.leader();
         if (now.role() == VoterStatus.Role.SPARE || now.role() == VoterStatus.Role.FAILED) {
             result.tryFail(new ConsensusException(now.error() == null ? "this process is not a voter" : now.error()));
-        } else if (System.nanoTime() - deadlineNs > 0) {
+        } else if (System.nanoTime() - startNs > (leader == null || (refused && !inFlight) ? timeoutNs : EXTENSION * timeoutNs)) {
             result.tryFail(new ConsensusException(
                     leader == null
                             ? "the voters have no leader; a majority of the "
@@ -68,6 +77,7 @@ final class LeaderRequest {
             lastFailure = ": " + failure.getMessage();
             if (leader.equals(target)) {
                 inFlight = false;
+refused = System.nanoTime() - sentNs < REFUSAL_NS;
             }
         });
     }

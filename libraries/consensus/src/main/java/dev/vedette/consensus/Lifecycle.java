@@ -38,7 +38,8 @@ final class Lifecycle {
 
     private final VoterDirectory directory;
     private final Function<String, CarrierRpc.Sender> senders;
-    private final Runnable changed;
+    private final DirectorySync.Call fsync;
+private final Runnable changed;
     private final long electionTimeoutMs;
     private volatile State state = State.spare("");
     private boolean closed;
@@ -49,7 +50,8 @@ final class Lifecycle {
      * @param senders returns the sender for a group id
      * @param changed called on any thread when the map or the status may have changed
      */
-    Lifecycle(Path directory, long electionTimeoutMs, Function<String, CarrierRpc.Sender> senders, Runnable changed) {
+    Lifecycle(Path directory, long electionTimeoutMs, Function<String, CarrierRpc.Sender> senders, DirectorySync.Call fsync, Runnable changed) {
+this.fsync = fsync;
         this.directory = new VoterDirectory(directory);
         this.senders = senders;
         this.changed = changed;
@@ -112,7 +114,11 @@ final class Lifecycle {
                         + current.map().generation() + " of the voters' group");
             }
         }
-        reset(old.id());
+        if (old.equals(State.spare(old.id()))) {
+directory.deleteGroups();
+} else {
+reset(old.id());
+}
         RaftReplica replica = newReplica(old.id(), founding, true);
         try {
             // From here on, missing Raft files count as damage. The replica has had no contact with a peer yet.
@@ -148,7 +154,7 @@ final class Lifecycle {
 
     private RaftReplica newReplica(String id, Founding founding, boolean fresh) throws IOException {
         CarrierRpc.Sender sender = senders.apply(founding.groupId());
-        return new RaftReplica(directory.path(), id, founding, fresh, electionTimeoutMs, sender, changed);
+        return new RaftReplica(directory.path(), id, founding, fresh, electionTimeoutMs, sender, fsync, changed);
     }
 
     private void run(String id, Founding founding, RaftReplica replica) {

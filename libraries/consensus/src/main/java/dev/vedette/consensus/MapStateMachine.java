@@ -1,5 +1,8 @@
 package dev.vedette.consensus;
 
+import java.nio.channels.ClosedByInterruptException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Objects;
 import dev.vedette.controller.Verdict;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
@@ -40,12 +43,16 @@ final class MapStateMachine extends BaseStateMachine {
     private final Path groupDirectory;
     private final CommitListener commits;
     private final Runnable changed;
-    private volatile ClusterMap map;
+    private final DirectorySync.Call fsync;
+private final AtomicBoolean truncated = new AtomicBoolean();
+private volatile @Nullable DirectorySync directory;
+private volatile ClusterMap map;
     private volatile boolean paused;
     private volatile @Nullable Throwable failure;
 
     /** @param changed called when the map, the leader or the role may have changed */
-    MapStateMachine(ClusterMap first, Path groupDirectory, CommitListener commits, Runnable changed) {
+    MapStateMachine(ClusterMap first, Path groupDirectory, DirectorySync.Call fsync, CommitListener commits, Runnable changed) {
+this.fsync = fsync;
         this.groupDirectory = groupDirectory;
         this.map = first;
         this.commits = commits;
@@ -85,7 +92,46 @@ final class MapStateMachine extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         super.initialize(server, groupId, raftStorage);
         storage.init(raftStorage);
+directory = new DirectorySync(raftStorage, this::fsyncOrFail);
         load(storage.getLatestSnapshot());
+    }
+
+    private void fsyncOrFail(Path path) throws IOException {
+        try {
+            fsync.fsync(path);
+        } catch (IOException unsaved) {
+            // Ratis interrupts the threads of an election that has ended.
+            throw unsaved instanceof ClosedByInterruptException ? unsaved : fail(unsaved);
+        }
+    }
+
+    /** Available once Ratis has started. */
+    DirectorySync directory() {
+        return Objects.requireNonNull(directory);
+    }
+
+    /** Ratis's log writer calls this before it counts entries as fsynced, on leaders and followers alike. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        try {
+            directory().syncChanges();
+            return super.flush(index);
+        } catch (IOException unsaved) {
+            return CompletableFuture.failedFuture(unsaved);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        truncated.set(true);
+        return super.truncate(index);
+    }
+
+    /** Call after an append. If it truncated the log, a new segment may have the name of a deleted one. */
+    void syncTruncation() throws IOException {
+        if (truncated.getAndSet(false)) {
+            directory().sync();
+        }
     }
 
     @Override
@@ -146,7 +192,8 @@ final class MapStateMachine extends BaseStateMachine {
         TermIndex last = getLastAppliedTermIndex();
         Path file = storage.getSnapshotFile(last.getTerm(), last.getIndex()).toPath();
         try {
-            storage.updateLatestSnapshot(
+            directory().sync(); // a snapshot is unusable without raft-meta.conf
+storage.updateLatestSnapshot(
                     new SingleFileSnapshotInfo(new FileInfo(file, SnapshotFile.write(file, map)), last));
         } catch (IOException unsaved) {
             throw fail(unsaved); // Ratis would only log it

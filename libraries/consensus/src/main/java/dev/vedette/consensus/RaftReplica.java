@@ -1,5 +1,7 @@
 package dev.vedette.consensus;
 
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.file.FileErrors;
@@ -42,10 +44,11 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.jspecify.annotations.Nullable;
 
 /** One running Ratis server. Thread-safe. Methods block unless they only return state. */
-final class RaftReplica {
+final class RaftReplica implements CarrierRpc.Candidate {
     final CarrierRpc transport;
 
-    private final long electionTimeoutMs;
+    final ElectionTimeout timeout;
+private final ElectionGuard guard;
     private final Path groupDirectory;
 
     private final RaftGroupId group;
@@ -69,7 +72,7 @@ final class RaftReplica {
             Founding founding,
             boolean fresh,
             long electionTimeoutMs,
-            CarrierRpc.Sender sender,
+            CarrierRpc.Sender sender, DirectorySync.Call fsync,
             Runnable changed)
             throws IOException {
         RatisSettings.silenceLogging();
@@ -80,15 +83,18 @@ final class RaftReplica {
         } else {
             RaftFiles.verify(groupDirectory);
         }
-        this.electionTimeoutMs = electionTimeoutMs;
+        LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+timeout = new ElectionTimeout(electionTimeoutMs, clockMs);
+guard = new ElectionGuard(timeout, clockMs);
         acknowledged = new AcknowledgedIndex(RaftFiles.acknowledgedIndex(groupDirectory));
-        transport = new CarrierRpc(sender, electionTimeoutMs);
-        machine = new MapStateMachine(founding.map(), groupDirectory, this::committed, changed);
+        transport = new CarrierRpc(sender, timeout, guard, this);
+        machine = new MapStateMachine(founding.map(), groupDirectory, fsync, this::committed, changed);
         // A voter that is added later starts without a membership, so it cannot campaign before the leader sends one.
         boolean founder = founding.voters().containsKey(selfId);
         group = RaftGroupId.valueOf(UUID.fromString(groupId));
         RaftGroup members = RaftGroup.valueOf(group, founder ? peers(Voter.of(founding)) : List.of());
-        server = RaftServer.newBuilder()
+        boolean alone = fresh && members.getPeers().size() == 1;
+server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(selfId))
                 .setGroup(members)
                 .setOption(StartupOption.RECOVER)
@@ -96,19 +102,35 @@ final class RaftReplica {
                 .setProperties(RatisSettings.properties(
                         directory,
                         electionTimeoutMs,
-                        fresh && members.getPeers().size() == 1))
+                        alone))
                 .setParameters(CarrierRpcType.parameters(transport))
                 .build();
         try {
             server.start();
             division = server.getDivision(group);
-            Fsync.path(groupDirectory.resolve("current"));
+            // A campaign ends sooner if its requests fail, so only voters that are working on a vote prolong it.
+RatisTimeouts.install(division, () -> isCampaigning() ? Math.max(ElectionGuard.CAMPAIGN_MS, timeout.millis()) : timeout.millis(), alone);
+machine.directory().sync();
             Fsync.path(groupDirectory);
         } catch (IOException | RuntimeException failure) {
             server.close();
             acknowledged.close();
             throw new IOException(rootMessage(failure), failure);
         }
+    }
+
+    private boolean isCampaigning() {
+        return division.getInfo().isCandidate() && guard.isCampaign(division.getInfo().getCurrentTerm());
+    }
+
+    @Override
+    public boolean isCandidateIn(long term) {
+        return division.getInfo().isCandidate() && division.getInfo().getCurrentTerm() == term;
+    }
+
+    @Override
+    public void syncVote() throws IOException {
+        machine.directory().syncVote();
     }
 
     private void committed(long index) throws IOException {
@@ -151,7 +173,7 @@ final class RaftReplica {
         for (Voter voter : voters) {
             if (voter.id().equals(leaderId)) {
                 leader = voter;
-            } else if (leads && transport.sinceLastReplyMs(voter.id()) > 2 * electionTimeoutMs) {
+            } else if (leads && transport.sinceLastReplyMs(voter.id()) > 2 * timeout.millis()) {
                 unresponsive.put(voter.id(), transport.sinceLastReplyMs(voter.id()));
             }
         }
@@ -176,6 +198,20 @@ final class RaftReplica {
     /** Handles a request from another voter's {@link CarrierRpc}. */
     Buffer handle(Envelope.Kind kind, Buffer payload) throws IOException {
         byte[] bytes = payload.getBytes();
+        if (kind == Envelope.Kind.REQUEST_VOTE && RequestVoteRequestProto.parseFrom(bytes).getPreVote()) {
+            if (guard.isBusy() || isCampaigning()) {
+                throw new ConsensusException("this voter is busy with an election or an append");
+            }
+            return dispatch(kind, bytes);
+        }
+        return guard.whileBusy(() -> {
+            Buffer reply = dispatch(kind, bytes);
+            syncVote();
+            return reply;
+        });
+    }
+
+    private Buffer dispatch(Envelope.Kind kind, byte[] bytes) throws IOException {
         MessageLite reply = switch (kind) {
             case REQUEST_VOTE -> server.requestVote(RequestVoteRequestProto.parseFrom(bytes));
             case APPEND_ENTRIES -> append(AppendEntriesRequestProto.parseFrom(bytes));
@@ -183,10 +219,14 @@ final class RaftReplica {
                 synchronized (logUpdates) {
                     MessageLite installed = server.installSnapshot(InstallSnapshotRequestProto.parseFrom(bytes));
                     RaftFiles.fsyncSnapshots(groupDirectory); // Ratis would acknowledge without
-                    yield installed;
+                    machine.directory().sync();
+yield installed;
                 }
             }
-            case START_ELECTION -> server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(bytes));
+            case START_ELECTION -> {
+guard.mayCampaignAfter(division.getInfo().getCurrentTerm());
+yield server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(bytes));
+}
             default -> throw new IllegalArgumentException("not a Ratis request: " + kind);
         };
         return Buffer.buffer(reply.toByteArray());
@@ -203,6 +243,7 @@ final class RaftReplica {
                         division.getRaftLog().getLastCommittedIndex()));
             }
             AppendEntriesReplyProto reply = server.appendEntries(request);
+machine.syncTruncation();
             if (count > 0 && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
                 acknowledged.raise(request.getEntries(count - 1).getIndex());
             }
@@ -275,7 +316,7 @@ final class RaftReplica {
                 .orElseThrow();
         RaftPeerId next = RaftPeerId.valueOf(successor);
         var request = new TransferLeadershipRequest(
-                clientId, server.getId(), group, callIds.incrementAndGet(), next, 2 * electionTimeoutMs);
+                clientId, server.getId(), group, callIds.incrementAndGet(), next, 2 * timeout.millis());
         return server.transferLeadershipAsync(request).thenApply(_ -> {
             throw new ConsensusException("it must hand over its leadership first");
         });

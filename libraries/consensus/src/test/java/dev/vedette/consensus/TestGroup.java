@@ -1,5 +1,6 @@
 package dev.vedette.consensus;
 
+import dev.vedette.file.Fsync;
 import static java.util.Objects.requireNonNull;
 
 import dev.vedette.controller.Voter;
@@ -45,6 +46,8 @@ final class TestGroup implements AutoCloseable {
     private final Map<String, ClusterMap> maps = new ConcurrentHashMap<>();
     private volatile Set<String> isolated = Set.of();
     private volatile long voteDelayMs;
+private volatile long replyDelayMs;
+private volatile DirectorySync.Call fsync = Fsync::path;
     private volatile String losesNextAppendReply = "";
 
     TestGroup(Path home) {
@@ -72,8 +75,8 @@ final class TestGroup implements AutoCloseable {
     void start(String... names) {
         for (String name : names) {
 
-            Carrier carrier = (to, request) -> deliver(name, to.address(), request);
-            ConsensusMember member = new ConsensusMember(context, directory(name), 500, carrier);
+            Carrier carrier = (to, request) -> deliver(name, to.address(), request).timeout(3, TimeUnit.SECONDS);
+            ConsensusMember member = new ConsensusMember(context, directory(name), 500, carrier, path -> fsync.fsync(path));
             member.setAddress(name);
             await(() -> member.open(() -> Optional.ofNullable(member.map()).ifPresent(map -> maps.put(name, map))));
             members.put(name, member);
@@ -92,7 +95,7 @@ final class TestGroup implements AutoCloseable {
             losesNextAppendReply = "";
             return target.receive(request).compose(reply -> Future.failedFuture("connection reset"));
         }
-        long delayMs = Envelope.decode(request).kind() == Envelope.Kind.REQUEST_VOTE ? voteDelayMs : 0;
+        long delayMs = Envelope.decode(request).kind() == Envelope.Kind.REQUEST_VOTE ? voteDelayMs : replyDelayMs;
         return target.receive(request)
                 .compose(reply -> delayMs == 0
                         ? Future.succeededFuture(reply)
@@ -118,6 +121,16 @@ final class TestGroup implements AutoCloseable {
     /** Delays the reply to each vote and pre-vote, as an overloaded machine does. */
     void delayVotes(long millis) {
         voteDelayMs = millis;
+    }
+
+    /** Delays the replies to all requests but votes. */
+    void delayReplies(long millis) {
+        replyDelayMs = millis;
+    }
+
+    /** Replaces the fsync of each member's log directory. */
+    void onDirectoryFsync(DirectorySync.Call call) {
+        fsync = call;
     }
 
     void stop(String... names) {

@@ -1,0 +1,50 @@
+package dev.vedette.consensus;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * The election timeout in force. It exceeds the configured one while heartbeats are repeatedly late, as on a machine
+ * without spare CPU. A crash or a single process pause does not raise it. Thread-safe.
+ */
+final class ElectionTimeout {
+
+    private static final int MAX_FACTOR = 8;
+    private static final int WINDOW_SECONDS = 30;
+    private static final int IGNORED_GAPS = 2;
+
+    private final long configuredMs;
+    private final LongSupplier clockMs;
+    private final Map<String, Long> lastHeartbeatMs = new HashMap<>();
+
+    /** One value per second, because a pause of this process delays the heartbeats of all peers. */
+    private final TreeMap<Long, Long> longestGapMs = new TreeMap<>();
+
+    ElectionTimeout(long configuredMs, LongSupplier clockMs) {
+        this.configuredMs = configuredMs;
+        this.clockMs = clockMs;
+    }
+
+    /** Records a heartbeat from a leader, or a follower's reply to one. */
+    synchronized void heartbeat(String voterId) {
+        long nowMs = clockMs.getAsLong();
+        // A longer gap is an outage, which no permitted timeout would cover.
+        lastHeartbeatMs.values().removeIf(lastMs -> nowMs - lastMs > MAX_FACTOR * configuredMs);
+        Long lastMs = lastHeartbeatMs.put(voterId, nowMs);
+        if (lastMs != null && nowMs - lastMs > configuredMs * 3 / 4) {
+            longestGapMs.merge(nowMs / 1000, nowMs - lastMs, Math::max);
+        }
+    }
+
+    synchronized long millis() {
+        longestGapMs.headMap(clockMs.getAsLong() / 1000 - WINDOW_SECONDS).clear();
+        if (longestGapMs.size() <= IGNORED_GAPS) {
+            return configuredMs;
+        }
+        long gapMs = longestGapMs.values().stream().sorted(Comparator.reverseOrder()).toList().get(IGNORED_GAPS);
+        return Math.min(2 * gapMs, MAX_FACTOR * configuredMs);
+    }
+}

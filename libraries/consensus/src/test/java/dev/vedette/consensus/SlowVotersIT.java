@@ -1,0 +1,97 @@
+package dev.vedette.consensus;
+
+import static dev.vedette.consensus.TestGroup.addSlot;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs real Ratis groups with the default election timeout on slow disks and links. */
+class SlowVotersIT {
+
+    private static final String ON_APPEND = "RaftServerImpl.appendEntries";
+
+    private TestGroup group;
+
+    @BeforeEach
+    void create(@TempDir Path home) {
+        group = new TestGroup(home);
+    }
+
+    @AfterEach
+    void close() {
+        CodeInjectionForTesting.remove(ON_APPEND);
+        group.close();
+    }
+
+    private static boolean blockFor(long millis) {
+        return new CompletableFuture<Boolean>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS).join();
+    }
+
+    private static List<String> others(String name) {
+        return Stream.of("a", "b", "c").filter(other -> !other.equals(name)).toList();
+    }
+
+    @Test
+    void foundsAGroupAndReplacesItsLeaderWhenEveryVoteOutlastsTheElectionTimeout() {
+        group.onDirectoryFsync(_ -> blockFor(1200));
+        group.found("a", "b", "c");
+        String leader = group.leader("a", "b", "c");
+        group.isolate(leader);
+        group.commit(others(leader).getFirst(), addSlot(0));
+    }
+
+    @Test
+    void theLeaderStaysAndCommitsWhenAnAppendOutlastsEveryTimeout() {
+        group.found("a", "b", "c");
+        String leader = group.leader("a", "b", "c");
+        long term = group.status(leader).term();
+        CodeInjectionForTesting.put(ON_APPEND, (_, _, arguments) ->
+                ((AppendEntriesRequestProto) arguments[1]).getEntriesCount() > 0 && blockFor(3500));
+
+        long startNs = System.nanoTime();
+        assertNull(group.call(leader, member -> member.propose(addSlot(0))).refusal());
+        assertTrue(System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(3), "the append was not delayed");
+        assertEquals(term, group.status(leader).term());
+    }
+
+    @Test
+    void commitsWhenARoundTripOutlastsTheHeartbeatPeriod() {
+        group.delayReplies(250);
+        group.found("a", "b", "c");
+        group.commit("a", addSlot(0));
+    }
+
+    @Test
+    void theVoteAndTheSegmentOfACommitHaveHadADirectoryFsync() throws IOException {
+        Map<Path, String> durable = new ConcurrentHashMap<>();
+        group.onDirectoryFsync(directory -> durable.put(directory, voteAndSegments(directory)));
+        group.found("a", "b"); // a commit needs both
+        group.commit("a", addSlot(0));
+
+        assertEquals(2, durable.size());
+        for (Map.Entry<Path, String> directory : durable.entrySet()) {
+            assertEquals(voteAndSegments(directory.getKey()), directory.getValue());
+        }
+    }
+
+    private static String voteAndSegments(Path directory) throws IOException {
+        return Files.readString(directory.resolve("raft-meta"))
+                + RaftFiles.list(directory).stream().map(file -> String.valueOf(file.getFileName())).filter(name -> name.startsWith("log_")).sorted().toList();
+    }
+}
