@@ -147,6 +147,11 @@ public final class GroupMode implements Mode {
     }
 
     @Override
+public String topicName(String kind) {
+return kind + ":" + name;
+}
+
+@Override
     public long pollMs() {
         return POLL_MS;
     }

@@ -20,6 +20,11 @@ final class Meeting {
     private static final long REPLY_IF_UNREACHABLE_MS = 1_000;
     private static final long TIMEOUT_MS = 40_000;
 
+/** Applies once a step has been slow. Founding a cluster takes about 15 fsyncs in a row. */
+private static final long SLOW_TIMEOUT_MS = 120_000;
+
+private static final long SLOW_STEP_MS = 2_500;
+
     /** Bounds the wait for voters, because a member that is down cannot become one. */
     private static final long VOTERS_TIMEOUT_MS = 10_000;
 
@@ -32,6 +37,7 @@ final class Meeting {
     private final Promise<String> reply = Promise.promise();
     private final long startedMs;
     private boolean reached;
+private long timeoutMs = TIMEOUT_MS;
     private String waitingFor = "no progress";
 
     Meeting(LocalNode node, Admission admission, AddressBook addresses, String address) {
@@ -67,7 +73,7 @@ final class Meeting {
                 reply.tryComplete("OK");
             }
             long nodeTimeoutMs = new Timing(node.settings().get().nodeTimeoutMs()).nodeTimeoutMs();
-            if (elapsedMs > (reached ? TIMEOUT_MS : nodeTimeoutMs + REPLY_IF_UNREACHABLE_MS)) {
+            if (elapsedMs > (reached ? timeoutMs : nodeTimeoutMs + REPLY_IF_UNREACHABLE_MS)) {
                 fail();
             } else {
                 long delayMs = reached ? node.platform().random().nextLong(10, 30) + elapsedMs / 50 : 200;
@@ -130,7 +136,9 @@ final class Meeting {
             throw new IllegalStateException("it belongs to cluster " + peer.clusterId() + " and this node to cluster "
                     + map.clusterId() + ". Clusters never merge: run CLUSTER RESET on the node that should move");
         }
-        return step.map(progress -> {
+        long stepStartMs = node.nowMs();
+step.onComplete(_ -> timeoutMs = node.nowMs() - stepStartMs > SLOW_STEP_MS ? SLOW_TIMEOUT_MS : timeoutMs);
+return step.map(progress -> {
             waitingFor = progress.waitingFor().isEmpty() ? waitingFor : progress.waitingFor();
             return false;
         });

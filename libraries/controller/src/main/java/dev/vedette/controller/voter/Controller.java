@@ -51,7 +51,7 @@ public final class Controller {
         this.mode = mode;
         nodes = new NodeLinks(this, transport, mode);
         voters = new VoterKeeper(platform, log, mode);
-        disk = new DiskWatch(platform, log);
+        disk = new DiskWatch(platform, log, transport, mode.topicName("disk"));
         events = new EventLog(platform);
     }
 

@@ -24,7 +24,12 @@ public interface Mode {
     @Nullable
     ClusterMap mapFor(NodeReport report);
 
-    /** Returns for how long a node may hold a poll. */
+    /** Returns the name under which this group's voters exchange a kind of request. */
+default String topicName(String kind) {
+return kind;
+}
+
+/** Returns for how long a node may hold a poll. */
     long pollMs();
 
     /** Returns the changes that follow from failures. Called on every voter that has a leader. */
