@@ -12,6 +12,8 @@ from pathlib import Path
 
 from upgrade_support import NEW, WAIT_SECONDS_MAX, cli, wait_until
 
+LATEST_FEATURE_LEVEL = "1"
+
 
 def info(port: int) -> dict[str, str]:
     return dict(line.split(":", 1) for line in cli(port, "INFO").splitlines() if ":" in line)
@@ -220,14 +222,17 @@ def upgrade(deployment: Deployment, old: Path) -> None:
     deployment.create(old)
     wait_until("the old version runs", deployment.is_settled)
     deployment.writer.start()
+    # A build without feature levels reports none, and works at level 0.
+    levels = {level or "0" for level in deployment.levels()}
     roll(ports[:3], NEW)
-    require(deployment.raise_level().startswith("ERR"), "the feature level was raised although a member is old")
+    if levels != {LATEST_FEATURE_LEVEL}:
+        require(deployment.raise_level().startswith("ERR"), "the feature level was raised although a member is old")
     deployment.exercise(installations)
     roll(ports[3:], NEW)
-    require(deployment.levels() == {"0"}, f"the feature levels after the upgrade are {deployment.levels()}")
+    require(deployment.levels() == levels, f"the feature levels after the upgrade are {deployment.levels()}")
     roll(ports, old)
     roll(ports, NEW)
     wait_until("the feature level can be raised", lambda: deployment.raise_level() == "OK")
-    wait_until("all members have the new level", lambda: deployment.levels() == {"1"})
+    wait_until("all members have the new level", lambda: deployment.levels() == {LATEST_FEATURE_LEVEL})
     deployment.exercise(installations)
     deployment.verify()
