@@ -39,6 +39,12 @@ class ChartRenderingTest(unittest.TestCase):
             self.assertNotEqual(0, result.returncode, values)
             self.assertIn(message, result.stdout)
 
+    def test_the_notes_warn_of_a_write_quorum_without_a_spare_copy(self) -> None:
+        for values, warns in [("mode=cluster", False), ("mode=quorum", False), ("mode=quorum,server.config=write-quorum 3", True),
+                              ("mode=cluster,server.config=write-quorum majority", True)]:
+            notes = run("helm", "install", "--dry-run=client", "a", CHART, f"--set={values}")
+            self.assertEqual(warns, "Writes stop when one pod is down" in notes, values)
+
     def test_the_plain_manifests_are_current(self):
         with tempfile.TemporaryDirectory() as directory:
             run(MANIFESTS / "generate.sh", directory)

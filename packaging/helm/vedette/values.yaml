@@ -74,7 +74,8 @@ cluster:
   replicasPerShard: 1
   # Each install and upgrade gives all shards equal shares of the slots. Turn this off to keep your own weights.
   rebalance: true
-  # Turns quorum mode on in every shard. Use at least two replicas per shard.
+  # Turns quorum mode on in every shard. Needs at least two replicas per shard: with one, the writes of a shard
+  # stop when either of its pods is down.
   writeQuorum: false
 
 # "required" keeps servers on different nodes, and sentinels too. "preferred" also runs on fewer nodes than pods.

@@ -1,7 +1,5 @@
 package dev.vedette.consensus;
 
-import java.util.function.BooleanSupplier;
-import java.util.Set;
 import dev.vedette.controller.Voter;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -9,6 +7,7 @@ import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class CarrierRpc implements RaftServerRpc, ServerFactory {
 
     private static final long RETRY_SNAPSHOT_MS = 100;
-private static final long CHECK_PERIOD_MS = 50;
+    private static final long CHECK_PERIOD_MS = 50;
 
     /** Sends a {@link PolledRequest} from any thread, and returns the payload of its reply. */
     interface Sender {
@@ -68,9 +68,9 @@ private static final long CHECK_PERIOD_MS = 50;
     private volatile boolean open;
 
     CarrierRpc(Sender sender, ElectionTimeout timeout, ElectionGuard guard, Candidate self) {
-this.timeout = timeout;
-this.guard = guard;
-this.self = self;
+        this.timeout = timeout;
+        this.guard = guard;
+        this.self = self;
         this.sender = sender;
     }
 
@@ -120,7 +120,8 @@ this.self = self;
                 throw new IOException("a leader or a candidate is waiting for this voter");
             }
         }
-        CompletableFuture<Buffer> reply = send(Envelope.Kind.REQUEST_VOTE, request.getServerRequest(), request, () -> {});
+        CompletableFuture<Buffer> reply =
+                send(Envelope.Kind.REQUEST_VOTE, request.getServerRequest(), request, () -> {});
         if (!request.getPreVote()) {
             self.syncVote();
         }
@@ -178,7 +179,8 @@ this.self = self;
         return reply;
     }
 
-    private CompletableFuture<Buffer> send(Envelope.Kind kind, RaftRpcRequestProto header, MessageLite request, Runnable alive) throws IOException {
+    private CompletableFuture<Buffer> send(
+            Envelope.Kind kind, RaftRpcRequestProto header, MessageLite request, Runnable alive) throws IOException {
         Voter to = peers.get(RaftPeerId.valueOf(header.getReplyId()));
         if (!open || to == null) {
             throw new IOException("not connected");

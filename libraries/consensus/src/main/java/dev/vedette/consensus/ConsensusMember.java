@@ -1,7 +1,5 @@
 package dev.vedette.consensus;
 
-import java.util.function.BiFunction;
-import dev.vedette.file.Fsync;
 import dev.vedette.consensus.Envelope.Kind;
 import dev.vedette.controller.Identity;
 import dev.vedette.controller.Log;
@@ -9,6 +7,7 @@ import dev.vedette.controller.Verdict;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.controller.VoterStatus.Role;
+import dev.vedette.file.Fsync;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.FeatureLevel;
 import dev.vedette.topology.Founding;
@@ -26,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,12 +44,12 @@ public final class ConsensusMember implements Log {
     private final long requestTimeoutMs;
     private final Peers peers;
     private final Workers workers;
-private final SlowRequests slowRequests;
+    private final SlowRequests slowRequests;
     private final Lifecycle lifecycle;
     private final AtomicBoolean refreshQueued = new AtomicBoolean();
     private final Map<Buffer, Future<Buffer>> uncommitted = new HashMap<>();
-private final Map<Buffer, Future<Buffer>> proposed = new HashMap<>();
-private final Map<Voter, Future<Buffer>> invitations = new HashMap<>();
+    private final Map<Buffer, Future<Buffer>> proposed = new HashMap<>();
+    private final Map<Voter, Future<Buffer>> invitations = new HashMap<>();
     private Runnable changed = () -> {};
     private @Nullable String suspension;
     private String address = "";
@@ -66,16 +66,17 @@ private final Map<Voter, Future<Buffer>> invitations = new HashMap<>();
 
     /** @param electionTimeoutMs the shortest time without a heartbeat after which a follower starts an election */
     public ConsensusMember(Context context, Path directory, long electionTimeoutMs, Carrier carrier) {
-this(context, directory, electionTimeoutMs, carrier, Fsync::path);
-}
+        this(context, directory, electionTimeoutMs, carrier, Fsync::path);
+    }
 
-ConsensusMember(Context context, Path directory, long electionTimeoutMs, Carrier carrier, DirectorySync.Call fsync) {
+    ConsensusMember(
+            Context context, Path directory, long electionTimeoutMs, Carrier carrier, DirectorySync.Call fsync) {
         this.context = context;
         this.directory = directory;
         requestTimeoutMs = Math.max(3_000, 6 * electionTimeoutMs);
         peers = new Peers(context, carrier, this::self);
         workers = new Workers(context);
-slowRequests = new SlowRequests(context.owner());
+        slowRequests = new SlowRequests(context.owner());
         lifecycle = new Lifecycle(directory, electionTimeoutMs, this::sender, fsync, this::queueRefresh);
     }
 
@@ -158,9 +159,12 @@ slowRequests = new SlowRequests(context.owner());
     @Override
     public Future<Verdict> propose(MapChange change) {
         Buffer payload = Payloads.write(change);
-        // The controller repeats open proposals. During a slow commit, the repeats would use up the carrier's connections.
-        Future<Buffer> reply = proposed.computeIfAbsent(payload, _ -> toLeader(Kind.PROPOSE, payload, requestTimeoutMs));
-        return reply.andThen(_ -> proposed.remove(payload, reply)).map(verdict -> Payloads.read(verdict, Verdict.class));
+        // The controller repeats open proposals. During a slow commit, the repeats would use up the carrier's
+        // connections.
+        Future<Buffer> reply =
+                proposed.computeIfAbsent(payload, _ -> toLeader(Kind.PROPOSE, payload, requestTimeoutMs));
+        return reply.andThen(_ -> proposed.remove(payload, reply))
+                .map(verdict -> Payloads.read(verdict, Verdict.class));
     }
 
     @Override
@@ -234,7 +238,8 @@ slowRequests = new SlowRequests(context.owner());
                 if (request.kind() != Kind.REQUEST_VOTE) {
                     contacted(request.from());
                 }
-                yield slowRequests.run(request, () -> workers.call(() -> replica.handle(request.kind(), request.payload())));
+                yield slowRequests.run(
+                        request, () -> workers.call(() -> replica.handle(request.kind(), request.payload())));
             }
         };
     }
@@ -294,11 +299,13 @@ slowRequests = new SlowRequests(context.owner());
     }
 
     private Future<?> invite(Voter voter, Founding founding) {
-        Future<Buffer> joined = invitations.computeIfAbsent(voter, _ -> sendPolled(voter, Kind.JOIN, "", Payloads.write(founding), 2 * requestTimeoutMs, () -> {}));
+        Future<Buffer> joined = invitations.computeIfAbsent(
+                voter, _ -> sendPolled(voter, Kind.JOIN, "", Payloads.write(founding), 2 * requestTimeoutMs, () -> {}));
         return joined.onComplete(_ -> invitations.remove(voter, joined));
     }
 
-    private Future<Buffer> sendPolled(Voter to, Kind kind, String groupId, Buffer payload, long timeoutMs, Runnable alive) {
+    private Future<Buffer> sendPolled(
+            Voter to, Kind kind, String groupId, Buffer payload, long timeoutMs, Runnable alive) {
         BiFunction<Kind, Buffer, Future<Buffer>> send = (type, body) -> suspension == null && !closed
                 ? peers.send(to, type, groupId, body, timeoutMs)
                 : Future.failedFuture(Objects.requireNonNullElse(suspension, "the voter has stopped"));

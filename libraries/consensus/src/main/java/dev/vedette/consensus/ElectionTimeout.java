@@ -44,7 +44,10 @@ final class ElectionTimeout {
         if (longestGapMs.size() <= IGNORED_GAPS) {
             return configuredMs;
         }
-        long gapMs = longestGapMs.values().stream().sorted(Comparator.reverseOrder()).toList().get(IGNORED_GAPS);
+        long gapMs = longestGapMs.values().stream()
+                .sorted(Comparator.reverseOrder())
+                .toList()
+                .get(IGNORED_GAPS);
         return Math.min(2 * gapMs, MAX_FACTOR * configuredMs);
     }
 }

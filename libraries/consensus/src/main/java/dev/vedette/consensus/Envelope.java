@@ -32,7 +32,7 @@ record Envelope(Kind kind, String toId, String groupId, Voter from, Buffer paylo
         CHECK_MEMBERSHIP('M'),
         PROPOSE('P'),
         CHANGE_VOTERS('C'),
- POLL('W');
+        POLL('W');
 
         private final byte code;
 

@@ -30,11 +30,11 @@ final class LeaderRequest {
     private final Supplier<VoterStatus> status;
     private final Function<Voter, Future<Buffer>> send;
     private final long startNs = System.nanoTime();
-private final long timeoutNs;
+    private final long timeoutNs;
     private final Promise<Buffer> result = Promise.promise();
     private @Nullable Voter target;
     private boolean inFlight;
-private boolean refused;
+    private boolean refused;
     private long sentNs;
     private String lastFailure = "";
 
@@ -57,7 +57,8 @@ private boolean refused;
         Voter leader = now.leader();
         if (now.role() == VoterStatus.Role.SPARE || now.role() == VoterStatus.Role.FAILED) {
             result.tryFail(new ConsensusException(now.error() == null ? "this process is not a voter" : now.error()));
-        } else if (System.nanoTime() - startNs > (leader == null || (refused && !inFlight) ? timeoutNs : EXTENSION * timeoutNs)) {
+        } else if (System.nanoTime() - startNs
+                > (leader == null || (refused && !inFlight) ? timeoutNs : EXTENSION * timeoutNs)) {
             result.tryFail(new ConsensusException(
                     leader == null
                             ? "the voters have no leader; a majority of the "
@@ -77,7 +78,7 @@ private boolean refused;
             lastFailure = ": " + failure.getMessage();
             if (leader.equals(target)) {
                 inFlight = false;
-refused = System.nanoTime() - sentNs < REFUSAL_NS;
+                refused = System.nanoTime() - sentNs < REFUSAL_NS;
             }
         });
     }

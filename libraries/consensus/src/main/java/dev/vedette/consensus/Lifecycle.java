@@ -39,7 +39,7 @@ final class Lifecycle {
     private final VoterDirectory directory;
     private final Function<String, CarrierRpc.Sender> senders;
     private final DirectorySync.Call fsync;
-private final Runnable changed;
+    private final Runnable changed;
     private final long electionTimeoutMs;
     private volatile State state = State.spare("");
     private boolean closed;
@@ -50,8 +50,13 @@ private final Runnable changed;
      * @param senders returns the sender for a group id
      * @param changed called on any thread when the map or the status may have changed
      */
-    Lifecycle(Path directory, long electionTimeoutMs, Function<String, CarrierRpc.Sender> senders, DirectorySync.Call fsync, Runnable changed) {
-this.fsync = fsync;
+    Lifecycle(
+            Path directory,
+            long electionTimeoutMs,
+            Function<String, CarrierRpc.Sender> senders,
+            DirectorySync.Call fsync,
+            Runnable changed) {
+        this.fsync = fsync;
         this.directory = new VoterDirectory(directory);
         this.senders = senders;
         this.changed = changed;
@@ -115,10 +120,10 @@ this.fsync = fsync;
             }
         }
         if (old.equals(State.spare(old.id()))) {
-directory.deleteGroups();
-} else {
-reset(old.id());
-}
+            directory.deleteGroups();
+        } else {
+            reset(old.id());
+        }
         RaftReplica replica = newReplica(old.id(), founding, true);
         try {
             // From here on, missing Raft files count as damage. The replica has had no contact with a peer yet.

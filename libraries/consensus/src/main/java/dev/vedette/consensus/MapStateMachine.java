@@ -1,8 +1,5 @@
 package dev.vedette.consensus;
 
-import java.nio.channels.ClosedByInterruptException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Objects;
 import dev.vedette.controller.Verdict;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapChange;
@@ -10,8 +7,11 @@ import dev.vedette.topology.MapJson;
 import dev.vedette.topology.MapRules;
 import dev.vedette.topology.Outcome;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
@@ -44,15 +44,16 @@ final class MapStateMachine extends BaseStateMachine {
     private final CommitListener commits;
     private final Runnable changed;
     private final DirectorySync.Call fsync;
-private final AtomicBoolean truncated = new AtomicBoolean();
-private volatile @Nullable DirectorySync directory;
-private volatile ClusterMap map;
+    private final AtomicBoolean truncated = new AtomicBoolean();
+    private volatile @Nullable DirectorySync directory;
+    private volatile ClusterMap map;
     private volatile boolean paused;
     private volatile @Nullable Throwable failure;
 
     /** @param changed called when the map, the leader or the role may have changed */
-    MapStateMachine(ClusterMap first, Path groupDirectory, DirectorySync.Call fsync, CommitListener commits, Runnable changed) {
-this.fsync = fsync;
+    MapStateMachine(
+            ClusterMap first, Path groupDirectory, DirectorySync.Call fsync, CommitListener commits, Runnable changed) {
+        this.fsync = fsync;
         this.groupDirectory = groupDirectory;
         this.map = first;
         this.commits = commits;
@@ -92,7 +93,7 @@ this.fsync = fsync;
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         super.initialize(server, groupId, raftStorage);
         storage.init(raftStorage);
-directory = new DirectorySync(raftStorage, this::fsyncOrFail);
+        directory = new DirectorySync(raftStorage, this::fsyncOrFail);
         load(storage.getLatestSnapshot());
     }
 
@@ -193,7 +194,7 @@ directory = new DirectorySync(raftStorage, this::fsyncOrFail);
         Path file = storage.getSnapshotFile(last.getTerm(), last.getIndex()).toPath();
         try {
             directory().sync(); // a snapshot is unusable without raft-meta.conf
-storage.updateLatestSnapshot(
+            storage.updateLatestSnapshot(
                     new SingleFileSnapshotInfo(new FileInfo(file, SnapshotFile.write(file, map)), last));
         } catch (IOException unsaved) {
             throw fail(unsaved); // Ratis would only log it

@@ -1,7 +1,5 @@
 package dev.vedette.consensus;
 
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.file.FileErrors;
@@ -19,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -48,7 +48,7 @@ final class RaftReplica implements CarrierRpc.Candidate {
     final CarrierRpc transport;
 
     final ElectionTimeout timeout;
-private final ElectionGuard guard;
+    private final ElectionGuard guard;
     private final Path groupDirectory;
 
     private final RaftGroupId group;
@@ -72,7 +72,8 @@ private final ElectionGuard guard;
             Founding founding,
             boolean fresh,
             long electionTimeoutMs,
-            CarrierRpc.Sender sender, DirectorySync.Call fsync,
+            CarrierRpc.Sender sender,
+            DirectorySync.Call fsync,
             Runnable changed)
             throws IOException {
         RatisSettings.silenceLogging();
@@ -84,8 +85,8 @@ private final ElectionGuard guard;
             RaftFiles.verify(groupDirectory);
         }
         LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-timeout = new ElectionTimeout(electionTimeoutMs, clockMs);
-guard = new ElectionGuard(timeout, clockMs);
+        timeout = new ElectionTimeout(electionTimeoutMs, clockMs);
+        guard = new ElectionGuard(timeout, clockMs);
         acknowledged = new AcknowledgedIndex(RaftFiles.acknowledgedIndex(groupDirectory));
         transport = new CarrierRpc(sender, timeout, guard, this);
         machine = new MapStateMachine(founding.map(), groupDirectory, fsync, this::committed, changed);
@@ -94,23 +95,23 @@ guard = new ElectionGuard(timeout, clockMs);
         group = RaftGroupId.valueOf(UUID.fromString(groupId));
         RaftGroup members = RaftGroup.valueOf(group, founder ? peers(Voter.of(founding)) : List.of());
         boolean alone = fresh && members.getPeers().size() == 1;
-server = RaftServer.newBuilder()
+        server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(selfId))
                 .setGroup(members)
                 .setOption(StartupOption.RECOVER)
                 .setStateMachine(machine)
-                .setProperties(RatisSettings.properties(
-                        directory,
-                        electionTimeoutMs,
-                        alone))
+                .setProperties(RatisSettings.properties(directory, electionTimeoutMs, alone))
                 .setParameters(CarrierRpcType.parameters(transport))
                 .build();
         try {
             server.start();
             division = server.getDivision(group);
             // A campaign ends sooner if its requests fail, so only voters that are working on a vote prolong it.
-RatisTimeouts.install(division, () -> isCampaigning() ? Math.max(ElectionGuard.CAMPAIGN_MS, timeout.millis()) : timeout.millis(), alone);
-machine.directory().sync();
+            RatisTimeouts.install(
+                    division,
+                    () -> isCampaigning() ? Math.max(ElectionGuard.CAMPAIGN_MS, timeout.millis()) : timeout.millis(),
+                    alone);
+            machine.directory().sync();
             Fsync.path(groupDirectory);
         } catch (IOException | RuntimeException failure) {
             server.close();
@@ -120,7 +121,8 @@ machine.directory().sync();
     }
 
     private boolean isCampaigning() {
-        return division.getInfo().isCandidate() && guard.isCampaign(division.getInfo().getCurrentTerm());
+        return division.getInfo().isCandidate()
+                && guard.isCampaign(division.getInfo().getCurrentTerm());
     }
 
     @Override
@@ -198,7 +200,8 @@ machine.directory().sync();
     /** Handles a request from another voter's {@link CarrierRpc}. */
     Buffer handle(Envelope.Kind kind, Buffer payload) throws IOException {
         byte[] bytes = payload.getBytes();
-        if (kind == Envelope.Kind.REQUEST_VOTE && RequestVoteRequestProto.parseFrom(bytes).getPreVote()) {
+        if (kind == Envelope.Kind.REQUEST_VOTE
+                && RequestVoteRequestProto.parseFrom(bytes).getPreVote()) {
             if (guard.isBusy() || isCampaigning()) {
                 throw new ConsensusException("this voter is busy with an election or an append");
             }
@@ -220,13 +223,13 @@ machine.directory().sync();
                     MessageLite installed = server.installSnapshot(InstallSnapshotRequestProto.parseFrom(bytes));
                     RaftFiles.fsyncSnapshots(groupDirectory); // Ratis would acknowledge without
                     machine.directory().sync();
-yield installed;
+                    yield installed;
                 }
             }
             case START_ELECTION -> {
-guard.mayCampaignAfter(division.getInfo().getCurrentTerm());
-yield server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(bytes));
-}
+                guard.mayCampaignAfter(division.getInfo().getCurrentTerm());
+                yield server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(bytes));
+            }
             default -> throw new IllegalArgumentException("not a Ratis request: " + kind);
         };
         return Buffer.buffer(reply.toByteArray());
@@ -243,7 +246,7 @@ yield server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(bytes
                         division.getRaftLog().getLastCommittedIndex()));
             }
             AppendEntriesReplyProto reply = server.appendEntries(request);
-machine.syncTruncation();
+            machine.syncTruncation();
             if (count > 0 && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
                 acknowledged.raise(request.getEntries(count - 1).getIndex());
             }

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,9 @@ class SlowVotersIT {
     }
 
     private static boolean blockFor(long millis) {
-        return new CompletableFuture<Boolean>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS).join();
+        return new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, millis, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private static List<String> others(String name) {
@@ -61,8 +63,10 @@ class SlowVotersIT {
         group.found("a", "b", "c");
         String leader = group.leader("a", "b", "c");
         long term = group.status(leader).term();
-        CodeInjectionForTesting.put(ON_APPEND, (_, _, arguments) ->
-                ((AppendEntriesRequestProto) arguments[1]).getEntriesCount() > 0 && blockFor(3500));
+        CodeInjectionForTesting.put(
+                ON_APPEND,
+                (_, _, arguments) ->
+                        ((AppendEntriesRequestProto) arguments[1]).getEntriesCount() > 0 && blockFor(3500));
 
         long startNs = System.nanoTime();
         assertNull(group.call(leader, member -> member.propose(addSlot(0))).refusal());
@@ -92,6 +96,10 @@ class SlowVotersIT {
 
     private static String voteAndSegments(Path directory) throws IOException {
         return Files.readString(directory.resolve("raft-meta"))
-                + RaftFiles.list(directory).stream().map(file -> String.valueOf(file.getFileName())).filter(name -> name.startsWith("log_")).sorted().toList();
+                + RaftFiles.list(directory).stream()
+                        .map(file -> String.valueOf(file.getFileName()))
+                        .filter(name -> name.startsWith("log_"))
+                        .sorted()
+                        .toList();
     }
 }

@@ -1,10 +1,10 @@
 package dev.vedette.consensus;
 
-import dev.vedette.file.Fsync;
 import static java.util.Objects.requireNonNull;
 
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
+import dev.vedette.file.Fsync;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
@@ -46,8 +46,8 @@ final class TestGroup implements AutoCloseable {
     private final Map<String, ClusterMap> maps = new ConcurrentHashMap<>();
     private volatile Set<String> isolated = Set.of();
     private volatile long voteDelayMs;
-private volatile long replyDelayMs;
-private volatile DirectorySync.Call fsync = Fsync::path;
+    private volatile long replyDelayMs;
+    private volatile DirectorySync.Call fsync = Fsync::path;
     private volatile String losesNextAppendReply = "";
 
     TestGroup(Path home) {
@@ -75,8 +75,10 @@ private volatile DirectorySync.Call fsync = Fsync::path;
     void start(String... names) {
         for (String name : names) {
 
-            Carrier carrier = (to, request) -> deliver(name, to.address(), request).timeout(3, TimeUnit.SECONDS);
-            ConsensusMember member = new ConsensusMember(context, directory(name), 500, carrier, path -> fsync.fsync(path));
+            Carrier carrier =
+                    (to, request) -> deliver(name, to.address(), request).timeout(3, TimeUnit.SECONDS);
+            ConsensusMember member =
+                    new ConsensusMember(context, directory(name), 500, carrier, path -> fsync.fsync(path));
             member.setAddress(name);
             await(() -> member.open(() -> Optional.ofNullable(member.map()).ifPresent(map -> maps.put(name, map))));
             members.put(name, member);

@@ -81,6 +81,21 @@ class ClusterToolIT {
     }
 
     @Test
+    void reportsAWriteQuorumWithoutASpareCopy() throws Exception {
+        try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
+            List<Node> nodes = cluster.start(2, "write-quorum majority");
+            Node master = nodes.getFirst();
+            cluster.expect(0, "Warning: write-quorum majority needs 2 copies", "create", nodes);
+            cluster.expect(0, "its writes stop when one node fails", "status", master);
+
+            assertEquals("OK", cluster.text(master, "CONFIG", "SET", "write-quorum", "5"));
+            Eventually.holds(
+                    "the status fails",
+                    () -> cluster.expect(1, "Problem: write-quorum 5 needs 5 copies", "status", master));
+        }
+    }
+
+    @Test
     void importsARedisClusterAndASingleServerWhileTheyAreWritten() throws Exception {
         try (ManagedCluster cluster = new ManagedCluster(directory, null)) {
             List<Node> redis = cluster.startProcesses(Maker.REDIS, 2);

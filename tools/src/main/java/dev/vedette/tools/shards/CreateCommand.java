@@ -58,6 +58,12 @@ final class CreateCommand extends ClusterTool {
         }
         List<Placement.Group> shards = Placement.of(addresses, replicas, node -> hosts.getOrDefault(node, ""));
         print(shards, addresses.size(), out);
+        // The cluster takes the setting of its first node.
+        String quorum = nodes.info(shards.getFirst().master()).text("write_quorum");
+        shards.stream()
+                .map(shard -> QuorumMargin.of(shard.master(), shard.nodes().size(), quorum))
+                .filter(QuorumMargin::lacksSpareCopy)
+                .forEach(margin -> out.println("Warning: " + margin.describe()));
         if (dryRun) {
             out.println("Dry run: nothing was changed.");
             return 0;

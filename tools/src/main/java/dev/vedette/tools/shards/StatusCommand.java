@@ -21,6 +21,7 @@ final class StatusCommand extends ClusterTool {
 
     private final Table table = new Table("NODE", "ID", "ROLE", "STATE", "KEYS", "MEMORY", "OPS/S", "SLOTS");
     private final List<String> migrations = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     @Override
@@ -37,6 +38,7 @@ final class StatusCommand extends ClusterTool {
         }
         table.print(out);
         migrations.forEach(migration -> out.println("Migration: " + migration));
+        warnings.forEach(warning -> out.println("Warning: " + warning));
         problems.forEach(problem -> out.println("Problem: " + problem));
         out.println(Table.count(layout.masters().size(), "shard") + ", "
                 + Table.count(layout.members().size(), "node") + ", "
@@ -52,6 +54,7 @@ final class StatusCommand extends ClusterTool {
             String state = state(nodes, layout, node, info);
             if (node.isMaster()) {
                 addMigrations(nodes, layout, node);
+                checkQuorum(layout, node, info);
             }
             table.add(
                     node,
@@ -65,6 +68,14 @@ final class StatusCommand extends ClusterTool {
         } catch (ToolException failure) {
             table.add(node, node.shortId(), role, "unreachable", "-", "-", "-", slots);
             problems.add(failure.getMessage());
+        }
+    }
+
+    private void checkQuorum(Layout layout, Member master, InfoFields info) {
+        QuorumMargin margin =
+                QuorumMargin.of(master.address(), 1 + layout.replicasOf(master).size(), info.text("write_quorum"));
+        if (margin.lacksSpareCopy()) {
+            (margin.isUnattainable() && !master.slots().isEmpty() ? problems : warnings).add(margin.describe());
         }
     }
 

@@ -147,11 +147,11 @@ public final class GroupMode implements Mode {
     }
 
     @Override
-public String topicName(String kind) {
-return kind + ":" + name;
-}
+    public String topicName(String kind) {
+        return kind + ":" + name;
+    }
 
-@Override
+    @Override
     public long pollMs() {
         return POLL_MS;
     }

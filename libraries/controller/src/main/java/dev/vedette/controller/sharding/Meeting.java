@@ -20,10 +20,10 @@ final class Meeting {
     private static final long REPLY_IF_UNREACHABLE_MS = 1_000;
     private static final long TIMEOUT_MS = 40_000;
 
-/** Applies once a step has been slow. Founding a cluster takes about 15 fsyncs in a row. */
-private static final long SLOW_TIMEOUT_MS = 120_000;
+    /** Applies once a step has been slow. Founding a cluster takes about 15 fsyncs in a row. */
+    private static final long SLOW_TIMEOUT_MS = 120_000;
 
-private static final long SLOW_STEP_MS = 2_500;
+    private static final long SLOW_STEP_MS = 2_500;
 
     /** Bounds the wait for voters, because a member that is down cannot become one. */
     private static final long VOTERS_TIMEOUT_MS = 10_000;
@@ -37,7 +37,7 @@ private static final long SLOW_STEP_MS = 2_500;
     private final Promise<String> reply = Promise.promise();
     private final long startedMs;
     private boolean reached;
-private long timeoutMs = TIMEOUT_MS;
+    private long timeoutMs = TIMEOUT_MS;
     private String waitingFor = "no progress";
 
     Meeting(LocalNode node, Admission admission, AddressBook addresses, String address) {
@@ -137,8 +137,8 @@ private long timeoutMs = TIMEOUT_MS;
                     + map.clusterId() + ". Clusters never merge: run CLUSTER RESET on the node that should move");
         }
         long stepStartMs = node.nowMs();
-step.onComplete(_ -> timeoutMs = node.nowMs() - stepStartMs > SLOW_STEP_MS ? SLOW_TIMEOUT_MS : timeoutMs);
-return step.map(progress -> {
+        step.onComplete(_ -> timeoutMs = node.nowMs() - stepStartMs > SLOW_STEP_MS ? SLOW_TIMEOUT_MS : timeoutMs);
+        return step.map(progress -> {
             waitingFor = progress.waitingFor().isEmpty() ? waitingFor : progress.waitingFor();
             return false;
         });

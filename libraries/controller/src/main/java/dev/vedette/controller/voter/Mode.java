@@ -25,11 +25,11 @@ public interface Mode {
     ClusterMap mapFor(NodeReport report);
 
     /** Returns the name under which this group's voters exchange a kind of request. */
-default String topicName(String kind) {
-return kind;
-}
+    default String topicName(String kind) {
+        return kind;
+    }
 
-/** Returns for how long a node may hold a poll. */
+    /** Returns for how long a node may hold a poll. */
     long pollMs();
 
     /** Returns the changes that follow from failures. Called on every voter that has a leader. */
