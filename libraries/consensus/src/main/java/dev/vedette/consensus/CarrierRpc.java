@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -63,7 +62,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     private final Set<RaftPeerId> lastSentHeartbeat = ConcurrentHashMap.newKeySet();
     private final Map<RaftPeerId, Voter> peers = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
-    private final Set<CompletableFuture<Buffer>> inFlight = ConcurrentHashMap.newKeySet();
+
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean open;
 
@@ -190,7 +189,7 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     }
 
     private byte[] await(CompletableFuture<Buffer> reply, BooleanSupplier needed) throws IOException {
-        inFlight.add(reply);
+
         try {
             for (long waitedMs = 0; ; waitedMs += CHECK_PERIOD_MS) {
                 try {
@@ -204,11 +203,9 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
-        } catch (ExecutionException | TimeoutException | CancellationException failure) {
+        } catch (ExecutionException | TimeoutException failure) {
             // A plain IOException makes Ratis retry. An InterruptedIOException would stop its log appender.
             throw new IOException("the request failed", failure);
-        } finally {
-            inFlight.remove(reply);
         }
     }
 
@@ -221,7 +218,6 @@ final class CarrierRpc implements RaftServerRpc, ServerFactory {
     public void close() {
         open = false;
         closed.countDown();
-        inFlight.forEach(reply -> reply.cancel(false));
     }
 
     @Override
