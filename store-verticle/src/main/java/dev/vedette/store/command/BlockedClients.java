@@ -217,6 +217,8 @@ public final class BlockedClients {
                 long left = wait.deadlineMillis() - clock.tick();
                 if (left > 0) {
                     scheduleDeadline(session, wait, left);
+                } else if (wait instanceof KeyWaits.KeyWait && commits.isEnabled() && pauses.freezesStream()) {
+                    scheduleDeadline(session, wait, PAUSED_RETRY_MILLIS); // the reply would need another commit
                 } else {
                     wait.timedOut(session);
                     endWait(session);

@@ -43,6 +43,7 @@ public final class Dispatcher {
     private final CommandAdmission admission;
     private final CommandRunner runner;
     private final BlockedClients blocked;
+    private @Nullable ClientWatch watch;
 
     public Dispatcher(
             Instance instance,
@@ -98,6 +99,11 @@ public final class Dispatcher {
         admission.routing = routing;
     }
 
+    /** Sets the observer of the clients' commands, or none. */
+    public void setWatch(@Nullable ClientWatch next) {
+        watch = next;
+    }
+
     /** Returns null outside cluster mode. */
     public @Nullable Routing routing() {
         return admission.routing;
@@ -121,9 +127,15 @@ public final class Dispatcher {
     /** Like the overload above, for a caller that already has the result of {@link CommandTable#find}. */
     public boolean dispatch(
             Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
+        long errors = session.replies().errors();
         boolean done = session.options.skipNextReply
                 ? runMuted(session, found, args, encoded, from, length)
                 : checkAndRun(session, found, args, encoded, from, length);
+        if (watch != null
+                && session.kind == Session.Kind.NORMAL
+                && session.replies().errors() != errors) {
+            watch.failed(session, session.replies().lastError());
+        }
         if (session.options.askingCommands > 0 && done && !session.inTransaction()) {
             session.options.askingCommands--;
         }
@@ -162,6 +174,12 @@ public final class Dispatcher {
         if ((anyFlags & CommandFlag.BLOCKING.bit()) != 0) {
             instance.clock.tick();
         }
+        if (watch != null
+                && session.kind == Session.Kind.NORMAL
+                && CommandChecks.dependsOnData(command, anyFlags)
+                && !watch.admits(session, command, CommandChecks.mayReplicate(anyFlags))) {
+            return true;
+        }
         if (admission.awaitsHandover(session, command, args, anyFlags)) {
             session.postponed = true;
             return false;
@@ -172,6 +190,8 @@ public final class Dispatcher {
             return true;
         }
         if (admission.postpones(session, command, args, anyFlags)) {
+            session.traffic.postponedWrite =
+                    CommandChecks.writes(anyFlags) || runsScripts && CommandChecks.mayReplicate(anyFlags);
             session.postponed = true;
             return false;
         }

@@ -118,7 +118,11 @@ public final class LocalClient implements SessionTransport, HeldReplies.Outlet {
 
     @Override
     public void closeAfterFlush() {
-        flushSoon();
+        if (submitted || session.replies().length() > 0) {
+            flushSoon();
+        } else {
+            end("the server closed the connection");
+        }
     }
 
     @Override

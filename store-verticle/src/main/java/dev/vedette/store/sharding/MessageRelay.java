@@ -73,11 +73,7 @@ public final class MessageRelay {
     /** Handles a message from another node. */
     public void receive(Kind kind, byte[] channel, byte[] message) {
         received++;
-        if (kind == Kind.SHARD) {
-            pubSub.publishShard(channel, message);
-        } else {
-            pubSub.publish(channel, message);
-        }
+        pubSub.publishRelayed(kind == Kind.SHARD, channel, message);
         if (kind == Kind.FORWARD) {
             sendToOwnShard(Kind.CHANNEL, channel, message);
         }

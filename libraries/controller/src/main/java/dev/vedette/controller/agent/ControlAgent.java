@@ -200,8 +200,13 @@ public final class ControlAgent {
      * does not run while the voters have no majority.
      */
     public void submit(MapChange change, Consumer<@Nullable String> done) {
-        proposer.submit(change, done);
-        reportChanged();
+        // A master that has just given away its last slot may still hold replies.
+        Future<?> ready =
+                change instanceof MapChange.Replicate ? drain(store.replies().timeoutMs()) : Future.succeededFuture();
+        ready.onSuccess(_ -> {
+            proposer.submit(change, done);
+            reportChanged();
+        });
     }
 
     public boolean isPending(Class<? extends MapChange> type) {
@@ -312,6 +317,11 @@ public final class ControlAgent {
     /** Returns true if this master has no uncommitted change. */
     public boolean isCommitted() {
         return driver.committed() >= store.offset();
+    }
+
+    /** Completes between scripts: with true once the replies that are held now have been released, or with false at the timeout. */
+    public Future<Boolean> drain(long timeoutMs) {
+        return new Drain(platform, store, driver, platform.nowMs() + timeoutMs).start();
     }
 
     public CountedLinks links() {

@@ -107,7 +107,8 @@ public class ReplyRounds {
 
     /** Stops holding output. The output that still waits is discarded, or else released. */
     public void disable(boolean discard) {
-        if (discard) {
+        // Committed output may still wait for the AOF, and must survive a planned failover.
+        if (discard && (closeDue || !uncommitted.isEmpty())) {
             discarded = open;
         }
         committed = open++;

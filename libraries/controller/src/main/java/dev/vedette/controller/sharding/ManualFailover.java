@@ -11,8 +11,8 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * CLUSTER FAILOVER. By default the replica has its master pause writes, catches up, and proposes its own promotion. FORCE
- * skips the master. TAKEOVER also works without a majority, by founding new voters.
+ * CLUSTER FAILOVER. By default the replica has its master pause writes and release its held replies, catches up, and
+ * proposes its own promotion. FORCE skips the master. TAKEOVER also works without a majority, by founding new voters.
  */
 final class ManualFailover {
 
@@ -24,6 +24,9 @@ final class ManualFailover {
 
     /** As in Redis, the master pauses for twice as long as the replica tries. */
     private static final long TIMEOUT_MS = 5_000;
+
+    /** Shorter than the transport's timeout, so that the replica receives the outcome. */
+    private static final long DRAIN_MS = 2_500;
 
     private static final long TAKEOVER_TIMEOUT_MS = 30_000;
 
@@ -51,14 +54,25 @@ final class ManualFailover {
         }
         node.platform().info("Manual failover requested by a replica; pausing writes.");
         pausedEpoch = request.epoch();
-        return pauseWrites(2 * TIMEOUT_MS);
+        return pauseWrites(2 * TIMEOUT_MS)
+                .compose(_ -> node.agent().drain(DRAIN_MS))
+                .compose(this::drained);
     }
 
-    private Future<Paused> pauseWrites(long durationMs) {
+    private Future<Paused> drained(boolean inTime) {
+        if (inTime) {
+            return Future.succeededFuture(new Paused(node.agent().store().offset()));
+        }
+        String reason = "its last writes were not committed within " + DRAIN_MS + " ms; check its replicas and retry";
+        node.platform().warn("This master refuses the manual failover: " + reason);
+        return pauseWrites(0).compose(_ -> Future.failedFuture(reason));
+    }
+
+    private Future<Void> pauseWrites(long durationMs) {
         Store store = node.agent().store();
         return node.betweenScripts(() -> {
             store.replication().pauseWrites(durationMs);
-            return Future.succeededFuture(new Paused(store.offset()));
+            return Future.succeededFuture();
         });
     }
 

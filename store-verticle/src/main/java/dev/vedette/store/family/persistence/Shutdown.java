@@ -22,7 +22,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Graceful shutdown: waits for replicas, saves, then signals the process to exit.
+ * Graceful shutdown: waits for replicas and unsent replies, saves, then signals the process to exit.
  *
  * <pre>
  *   running --begin--> waiting for replicas (writes are paused) --all caught up, or shutdown-timeout--> saving -->
@@ -41,7 +41,7 @@ public final class Shutdown {
         SAVE,
         /** Do not save even with save points. */
         NOSAVE,
-        /** Do not wait for replicas. */
+        /** Do not wait for replicas or unsent replies. */
         NOW,
         /** Exit even if a save fails. */
         FORCE,
@@ -66,6 +66,7 @@ public final class Shutdown {
     private final Saving saving;
     private final AppendOnlyFile appendOnly;
     private final ShutdownPort port;
+    private final UnsentReplies replies;
     private Runnable onSaved = () -> {};
     private Set<Option> options = Set.of();
     /** Deadline for replicas to catch up, as Unix time in milliseconds; 0 if no shutdown is waiting. */
@@ -99,6 +100,7 @@ public final class Shutdown {
         this.saving = saving;
         this.appendOnly = appendOnly;
         this.port = port;
+        replies = new UnsentReplies(clients.registry);
     }
 
     /** Sets the action that runs when the final save is over and the server is about to exit. */
@@ -149,9 +151,8 @@ public final class Shutdown {
         options = wanted;
         log(WARNING, "User requested shutdown...");
         long timeoutMillis = instance.config.getLong("shutdown-timeout") * 1000;
-        if (wanted.contains(Option.NOW)
-                || timeoutMillis == 0
-                || laggingReplicas().isEmpty()) {
+        replies.record();
+        if (wanted.contains(Option.NOW) || timeoutMillis == 0 || isDrained()) {
             finish();
             return;
         }
@@ -160,7 +161,10 @@ public final class Shutdown {
             dataset.ackRequests.ask();
         }
         clients.pauses.begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, false);
-        log(INFO, "Waiting for replicas before shutting down.");
+        log(
+                INFO,
+                "Waiting for " + (laggingReplicas().isEmpty() ? "unsent replies" : "replicas")
+                        + " before shutting down.");
         instance.clock.after(CHECK_MILLIS, this::check);
     }
 
@@ -183,11 +187,16 @@ public final class Shutdown {
         if (deadlineMillis == 0 || completed) {
             return;
         }
-        if (instance.clock.tick() >= deadlineMillis || laggingReplicas().isEmpty()) {
+        if (instance.clock.tick() >= deadlineMillis || isDrained()) {
             finish();
         } else {
             instance.clock.after(CHECK_MILLIS, this::check);
         }
+    }
+
+    /** A busy script may keep replies from being released. */
+    private boolean isDrained() {
+        return laggingReplicas().isEmpty() && (dispatcher.scripts().isBusy() || replies.areSent());
     }
 
     private List<ReplicaProgress> laggingReplicas() {

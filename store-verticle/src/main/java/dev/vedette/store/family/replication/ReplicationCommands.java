@@ -190,7 +190,7 @@ public final class ReplicationCommands {
             call.out().simple("OK Already connected to specified master");
             return;
         }
-        roles.follow(host, (int) port, false);
+        roles.followOnRequest(host, (int) port, call.session());
         control.refresh();
         log.log(
                 Level.INFO,

@@ -4,6 +4,7 @@ import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.MasterAddress;
+import dev.vedette.store.replication.role.Applications;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Pauses;
@@ -13,15 +14,12 @@ import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.Endpoint;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the server's role and links for the agent, and calls {@code changed} after each change of its master. */
 record ControlledRole(
         Instance instance, Dataset dataset, ClientState clients, Dispatcher dispatcher, Roles roles, Runnable changed)
         implements Store.Replication {
-    private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\p{XDigit}{8}-(cmd|pubsub)");
-
     @Override
     public boolean isReplica() {
         return dataset.replication.isReplica();
@@ -94,12 +92,6 @@ record ControlledRole(
 
     @Override
     public void closeClients() {
-        for (Session session : List.copyOf(clients.registry.all())) {
-            if (session.kind == Session.Kind.NORMAL
-                    && !session.options.voter
-                    && !SENTINEL_NAME.matcher(session.options.name).matches()) {
-                dispatcher.close(session);
-            }
-        }
+        new Applications(clients.registry, dispatcher, instance.clock).disconnect(_ -> true);
     }
 }

@@ -4,7 +4,6 @@ import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
-import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.MasterAddress;
 import dev.vedette.store.state.change.ReplicationState;
@@ -15,7 +14,6 @@ import dev.vedette.store.state.session.Session;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +46,8 @@ public final class Roles {
     private final Instance instance;
     private final Dataset dataset;
     private final ClientState clients;
-    private final Dispatcher dispatcher;
+    private final Applications applications;
+    private final StrandedClients stranded;
     private final ReplicationOutbox outbox;
     private final ReplicaLocalExpiry localExpiry;
     private final ProcessPauseGuard pauseGuard;
@@ -77,7 +76,9 @@ public final class Roles {
         this.instance = instance;
         this.dataset = dataset;
         this.clients = clients;
-        this.dispatcher = dispatcher;
+        applications = new Applications(clients.registry, dispatcher, instance.clock);
+        stranded = new StrandedClients(instance, dataset, applications);
+        clients.pubSub.onHello(stranded::hello);
         this.outbox = outbox;
         this.localExpiry = localExpiry;
         this.pauseGuard = pauseGuard;
@@ -136,8 +137,14 @@ public final class Roles {
 
     /** Becomes a replica of the given master. With {@code byFailover}, PSYNC asks that server to promote itself. */
     public void follow(String host, int port, boolean byFailover) {
-        becomeReplica(host, port);
+        becomeReplica(host, port, dataset.control.managed || byFailover && stranded.isMonitored());
         outbox.tell(new ToReplication.Follow(replication().term(), host, port, byFailover));
+    }
+
+    /** Becomes a replica of the given master, as a client has requested with REPLICAOF. */
+    public void followOnRequest(String host, int port, Session requester) {
+        becomeReplica(host, port, Applications.isSentinel(requester));
+        outbox.tell(new ToReplication.Follow(replication().term(), host, port, false));
     }
 
     /**
@@ -146,7 +153,7 @@ public final class Roles {
      * @param mayLoseWrites false if no write that only this server has was ever confirmed to a client
      */
     public void followFenced(String host, int port, boolean mayLoseWrites) {
-        becomeReplica(host, port);
+        becomeReplica(host, port, true);
         if (dataset.changes.hasLocalWrites()) {
             abandonHistory(); // this data is not a copy of the master's
         }
@@ -163,9 +170,13 @@ public final class Roles {
         }
     }
 
-    private void becomeReplica(String host, int port) {
+    /** With {@code discoverable}, clients can find the new master through the sentinels or MOVED, and so get no error. */
+    private void becomeReplica(String host, int port, boolean discoverable) {
         boolean wasMaster = !replication().isReplica();
-        unblockAll(host, port);
+        if (discoverable && wasMaster) {
+            stranded.demoting(host, port);
+        }
+        applications.unblock(host, port, discoverable && (!wasMaster || dataset.keyspace.isBySlot()));
         turnTo(host, port);
         if (wasMaster) {
             onRole.accept(true);
@@ -213,6 +224,7 @@ public final class Roles {
         }
         outbox.sendPersistedChanges();
         replication().lead();
+        stranded.promoted();
         replication().linkHistory.masterChanged(instance.clock.nowMillis());
         dataset.gate.newEpoch();
         dataset.changes.setReplica(false);
@@ -251,19 +263,6 @@ public final class Roles {
                 Level.WARNING,
                 "Setting secondary replication ID to " + state.replid2() + ", valid up to offset: "
                         + state.secondOffset() + ". New replication ID is " + state.replid());
-    }
-
-    private void unblockAll(String masterHost, int masterPort) {
-        for (Session session : new ArrayList<>(clients.registry.all())) {
-            if (session.waiting != null && session.waiting.survivesRoleChange()) {
-                continue;
-            }
-            dispatcher
-                    .blocked()
-                    .endWait(
-                            session,
-                            session.options.followsRedirects ? Errors.redirect(masterHost, masterPort) : UNBLOCKED);
-        }
     }
 
     // ------------------------------------------------------------------ the link to the master

@@ -115,12 +115,25 @@ final class SlotExport {
                 awaitTarget();
             }
             case SourceRules.Finish _ -> finish();
-            case SourceRules.ProposeCommit(long offset) ->
-                host.agent().submit(new MapChange.CommitMigration(task.migration.id(), offset), refusal -> {});
+            case SourceRules.ProposeCommit(long offset) -> commitWhenDrained(offset);
             case SourceRules.ProposeAbort _ -> host.proposeAbort(task.migration);
             case SourceRules.PassMap _ -> passMap(reply -> step(new SourceRules.MapPassed()));
             case SourceRules.Disconnect _ -> disconnect();
         }
+    }
+
+    /** A shard may be removed as soon as its slots are gone, which would discard the replies that it still holds. */
+    private void commitWhenDrained(long offset) {
+        host.agent().drain(HOLD_MILLIS_MAX / 2).onSuccess(drained -> {
+            if (phase != SourceRules.Phase.COMMITTING) {
+                return;
+            }
+            if (drained) {
+                host.agent().submit(new MapChange.CommitMigration(task.migration.id(), offset), refusal -> {});
+            } else {
+                fail("this shard has not committed its last writes in time; check its replicas and its disk");
+            }
+        });
     }
 
     private void sendSnapshot() {

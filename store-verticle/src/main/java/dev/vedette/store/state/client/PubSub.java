@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks subscriptions and delivers published messages. */
@@ -35,6 +36,8 @@ public final class PubSub {
     private final Map<ByteKey, Set<Session>> shardChannels = new LinkedHashMap<>();
     private final Replies encoded = new Replies();
     private final CommitRounds commits;
+    private Consumer<byte[]> helloListener = _ -> {};
+    private boolean relaying;
 
     PubSub(CommitRounds commits) {
         this.commits = commits;
@@ -172,6 +175,9 @@ public final class PubSub {
      * Delivers a message to the subscribers of the channel and of matching patterns. Returns the number of receivers.
      */
     public int publish(byte[] channel, byte[] message) {
+        if (Arrays.equals(channel, HELLO)) {
+            helloListener.accept(message);
+        }
         int receivers = deliver(channels, MESSAGE, channel, message);
         for (Map.Entry<ByteKey, Set<Session>> entry : patterns.entrySet()) {
             byte[] pattern = entry.getKey().bytes();
@@ -185,6 +191,21 @@ public final class PubSub {
     /** Delivers a message to the subscribers of a shard channel. Returns the number of receivers. */
     public int publishShard(byte[] channel, byte[] message) {
         return deliver(shardChannels, SHARD_MESSAGE, channel, message);
+    }
+
+    /** Delivers another node's message. It does not depend on this node's data, so it waits for no commit. */
+    public void publishRelayed(boolean sharded, byte[] channel, byte[] message) {
+        relaying = true;
+        try {
+            var _ = sharded ? publishShard(channel, message) : publish(channel, message);
+        } finally {
+            relaying = false;
+        }
+    }
+
+    /** Sets the listener for the messages on the sentinels' hello channel. It must not change any subscription. */
+    public void onHello(Consumer<byte[]> listener) {
+        helloListener = listener;
     }
 
     private int deliver(Map<ByteKey, Set<Session>> to, byte[] word, byte[] channel, byte[] message) {
@@ -203,7 +224,7 @@ public final class PubSub {
                 ? encoded.toBytes()
                 : null;
         // Sentinels need their hello messages most while the master cannot commit.
-        boolean held = commits.isEnabled() && !Arrays.equals(parts[parts.length - 2], HELLO);
+        boolean held = commits.isEnabled() && !relaying && !Arrays.equals(parts[parts.length - 2], HELLO);
         for (Session session : receivers) {
             if (held) {
                 commits.await(session);

@@ -1,0 +1,68 @@
+package dev.vedette.store.replication.role;
+
+import dev.vedette.commands.Errors;
+import dev.vedette.store.command.Dispatcher;
+import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.client.KeyWaits;
+import dev.vedette.store.state.instance.ServerClock;
+import dev.vedette.store.state.session.Session;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Unblocks and disconnects clients when the role changes. Sentinels, voters and replication links stay connected. */
+public record Applications(ClientRegistry registry, Dispatcher dispatcher, ServerClock clock) {
+
+    private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\p{XDigit}{8}-(cmd|pubsub)");
+
+    /** How long a disconnected client may take to read its last replies. */
+    private static final long LINGER_MILLIS = 10_000;
+
+    public static boolean isSentinel(Session client) {
+        return SENTINEL_NAME.matcher(client.options.name).matches();
+    }
+
+    /** Disconnects the matching applications once their replies are sent. They run no further command. */
+    public void disconnect(Predicate<Session> filter) {
+        for (Session client : List.copyOf(registry.all())) {
+            if (client.kind == Session.Kind.NORMAL
+                    && !client.options.voter
+                    && !isSentinel(client)
+                    && filter.test(client)) {
+                disconnect(client);
+            }
+        }
+    }
+
+    void disconnect(Session client) {
+        if (client.waiting instanceof AckWait wait) {
+            wait.timedOut(client); // repeated on a new connection, it would not cover this one's writes
+        }
+        dispatcher.closeAfterReply(client);
+        clock.after(LINGER_MILLIS, client.connection()::closeNow);
+    }
+
+    /**
+     * Ends the waits that cannot continue under the given master.
+     *
+     * @param keepKeyWaits true if the clients that wait for keys can still be served, or will be redirected
+     */
+    void unblock(String host, int port, boolean keepKeyWaits) {
+        for (Session client : List.copyOf(registry.all())) {
+            Session.Wait wait = client.waiting;
+            if (wait == null || wait.survivesRoleChange() || keepKeyWaits && wait instanceof KeyWaits.KeyWait) {
+                continue;
+            }
+            if (keepKeyWaits && wait instanceof AckWait) {
+                wait.timedOut(client);
+                dispatcher.blocked().endWait(client);
+            } else {
+                dispatcher
+                        .blocked()
+                        .endWait(
+                                client,
+                                client.options.followsRedirects ? Errors.redirect(host, port) : Roles.UNBLOCKED);
+            }
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package dev.vedette.store.replication.role;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.bus.local.ToStore;
+import dev.vedette.store.MemoryClient;
+import dev.vedette.store.MemoryServer;
+import dev.vedette.wire.resp.Reply;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the clients of a master see during and after its demotion. */
+class StrandedClientsTest {
+
+    private static final int OLD = 6379;
+    private static final int NEW = 6380;
+    private static final long HOUR = 3_600_000;
+
+    private final MemoryServer server = new MemoryServer();
+
+    private MemoryClient client(String... commands) {
+        MemoryClient client = server.client();
+        for (String command : commands) {
+            client.command(command.split(" "));
+        }
+        return client;
+    }
+
+    private void hello(int sentinel, int master) {
+        client("PUBLISH __sentinel__:hello 10.0.0.9,%d,id%d,1,m,10.0.0.1,%d,%d"
+                        .formatted(sentinel, sentinel, master, master - OLD))
+                .close();
+    }
+
+    private void replicaAt(long offset) {
+        server.store.reports.take(new ToStore.ReplicaProgress(
+                999,
+                "10.0.0.1",
+                NEW,
+                ToStore.ReplicaStatus.ONLINE,
+                offset,
+                -1,
+                server.store.instance.clock.nowMillis(),
+                0));
+    }
+
+    private void beginFailover() {
+        client("SET unreplicated v");
+        replicaAt(0);
+        client("MULTI", "FAILOVER", "EXEC");
+    }
+
+    private void endFailover() {
+        replicaAt(server.store.dataset.changes.offset());
+        assertTrue(server.store.dataset.replication.isReplica());
+    }
+
+    private void demoteWhileSentinel2Lags() {
+        hello(1, OLD);
+        hello(2, OLD);
+        MemoryClient sentinel = client("CLIENT SETNAME sentinel-0123abcd-cmd", "SLAVEOF 10.0.0.1 " + NEW);
+        hello(1, NEW);
+        server.advance(1);
+        assertFalse(sentinel.isClosed());
+    }
+
+    private static void assertReadOnly(MemoryClient client) {
+        assertTrue(String.valueOf(client.command("SET", "k", "v")).contains("READONLY"));
+    }
+
+    private static void assertClosedWithoutReply(MemoryClient client) {
+        assertEquals(List.of(), client.all());
+        assertTrue(client.isClosed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "BLPOP q 0",
+                "BRPOP q 0",
+                "BRPOPLPUSH q r 0",
+                "BLMOVE q r LEFT LEFT 0",
+                "BLMPOP 0 1 q LEFT",
+                "BZPOPMIN q 0",
+                "BZPOPMAX q 0",
+                "BZMPOP 0 1 q MIN",
+                "XREAD BLOCK 0 STREAMS s $",
+                "XREADGROUP GROUP g c BLOCK 0 STREAMS s >"
+            })
+    void aPlannedFailoverSendsNoError(String command) {
+        hello(1, OLD);
+        MemoryClient blocked = client("XGROUP CREATE s g $ MKSTREAM", command);
+        MemoryClient idle = client();
+        beginFailover();
+        MemoryClient paused = client("SET k v");
+        endFailover();
+        assertNull(idle.command("SET", "k", "v"));
+        List.of(blocked, paused, idle).forEach(StrandedClientsTest::assertClosedWithoutReply);
+    }
+
+    @Test
+    void waitGetsItsCount() {
+        hello(1, OLD);
+        MemoryClient waiting = client("SET k v", "WAIT 2 0");
+        beginFailover();
+        endFailover();
+        assertEquals(List.of(new Reply.Int(1)), waiting.all());
+    }
+
+    @Test
+    void withoutSentinelsAFailoverUnblocksAsInRedis() {
+        MemoryClient blocked = client("BLPOP q 0");
+        beginFailover();
+        endFailover();
+        assertEquals(List.of(new Reply.Error(Roles.UNBLOCKED)), blocked.all());
+        assertReadOnly(blocked);
+        assertFalse(blocked.isClosed());
+    }
+
+    @Test
+    void aLibraryThatIsSentBackSeesNoError() {
+        demoteWhileSentinel2Lags();
+        MemoryClient library = client("CLIENT SETINFO LIB-NAME Lettuce");
+        assertNull(library.command("SET", "k", "v"));
+        assertClosedWithoutReply(library);
+    }
+
+    @Test
+    void writersAreDisconnectedForAsLongAsASentinelLags() {
+        demoteWhileSentinel2Lags();
+        server.advance(HOUR);
+        hello(2, OLD);
+        MemoryClient writer = client();
+        assertReadOnly(writer);
+        assertTrue(writer.isClosed());
+        assertTrue(client("EVAL redis.call('del','k') 0").isClosed());
+        MemoryClient worker = client();
+        assertNull(worker.command("BRPOP", "q", "0"));
+        assertClosedWithoutReply(worker);
+        MemoryClient publisher = client("PUBLISH news x");
+        server.advance(StrandedClients.CONNECT_MILLIS);
+        assertTrue(publisher.isClosed());
+    }
+
+    @Test
+    void readersAndSubscribersAreDisconnectedOnceWhenTheSentinelCatchesUp() {
+        demoteWhileSentinel2Lags();
+        server.advance(HOUR);
+        List<MemoryClient> stranded =
+                List.of(client("GET k"), client("SUBSCRIBE c"), client("XREAD BLOCK 0 STREAMS s $"));
+        List<MemoryClient> deliberate = List.of(client("INFO"), client("READONLY", "GET k", "SET k v"));
+        server.advance(HOUR);
+        assertTrue(stranded.stream().noneMatch(MemoryClient::isClosed));
+        hello(2, NEW);
+        server.advance(StrandedClients.CONNECT_MILLIS + 1);
+        assertTrue(stranded.stream().allMatch(MemoryClient::isClosed));
+        MemoryClient later = client("GET k");
+        assertReadOnly(later);
+        hello(2, NEW);
+        server.advance(HOUR);
+        assertFalse(later.isClosed());
+        assertTrue(deliberate.stream().noneMatch(MemoryClient::isClosed));
+    }
+
+    @Test
+    void aSubscriberIsDisconnectedIfTheSentinelNeverCatchesUp() {
+        demoteWhileSentinel2Lags();
+        server.advance(2 * StrandedClients.CONNECT_MILLIS);
+        MemoryClient subscriber = client("SUBSCRIBE c");
+        server.advance(StrandedClients.SWITCH_MILLIS);
+        assertTrue(subscriber.isClosed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaDisconnectsClientsOnlyIfItStartedAfterAFailover(boolean afterFailover) {
+        int master = afterFailover ? NEW : OLD;
+        client("REPLICAOF 10.0.0.1 " + master);
+        hello(1, master);
+        MemoryClient subscriber = client("SUBSCRIBE c");
+        MemoryClient writer = client();
+        assertReadOnly(writer);
+        server.advance(HOUR);
+        assertReadOnly(writer);
+        assertEquals(afterFailover, writer.isClosed());
+        hello(2, master);
+        server.advance(StrandedClients.CONNECT_MILLIS);
+        assertEquals(afterFailover, subscriber.isClosed());
+    }
+
+    @Test
+    void aNewPromotionEndsTheDisconnections() {
+        demoteWhileSentinel2Lags();
+        MemoryClient writer = client("GET k", "REPLICAOF NO ONE", "SET k v");
+        server.advance(HOUR);
+        assertFalse(writer.isClosed());
+    }
+
+    @Test
+    void aMasterThatCanNeitherCommitNorReachItsSentinelsDisconnectsItsClients() {
+        hello(1, OLD);
+        MemoryClient blocked = client("BRPOP q 0");
+        server.advance(HOUR);
+        hello(1, OLD);
+        server.store.dataset.control.refusal = "NOREPLICAS test";
+        server.advance(StrandedClients.ISOLATION_CHECK_MILLIS);
+        assertFalse(blocked.isClosed());
+        server.advance(3 * StrandedClients.ISOLATION_CHECK_MILLIS);
+        assertClosedWithoutReply(blocked);
+        MemoryClient writer = client("SET k v");
+        server.advance(StrandedClients.ISOLATION_CHECK_MILLIS);
+        assertTrue(writer.isClosed());
+    }
+}
