@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,16 +25,27 @@ final class InSyncRules {
 
     private InSyncRules() {}
 
-    static Leadership step(Leadership before, Shard shard, QuorumEvent event, long nowMs, long streamEnd) {
+    static Leadership step(Leadership before, Deadlines deadlines, QuorumEvent event, long nowMs, long streamEnd) {
+        Shard shard = deadlines.shard();
         MapChange.SetInSync proposal = before.proposal();
         if (proposal != null && proposal.shardVersion() != shard.version()) {
             proposal = null;
         }
         Map<Copy, Progress> replicas = new TreeMap<>(before.replicas());
-        record(replicas, shard, event, nowMs, streamEnd);
-        review(replicas, shard, proposal, nowMs, streamEnd);
+        record(replicas, deadlines, event, nowMs, streamEnd);
+        replicas.replaceAll((_, progress) -> progress.at(nowMs, streamEnd));
+        long timeoutMs = deadlines.timeoutMs(replicas);
+        Predicate<Progress> responsive = progress -> progress.responsive(nowMs, timeoutMs);
+        int spare = responsiveMembers(replicas, shard, responsive) - deadlines.copies();
+        // A slow replica is better than none, so its probation ends when the quorum needs it.
+        review(
+                replicas,
+                shard,
+                proposal,
+                responsive.and(progress -> spare < 0 || !progress.latency().slow()),
+                streamEnd);
         if (proposal == null) {
-            proposal = propose(replicas, shard, nowMs);
+            proposal = propose(replicas, shard, responsive, spare);
         }
 
         long lowest = streamEnd;
@@ -42,7 +54,7 @@ final class InSyncRules {
             Progress progress = replica.getValue();
             if (progress.candidate() || listed(replica.getKey(), shard, proposal)) {
                 lowest = Math.min(lowest, progress.acked());
-                late |= !progress.responsive(nowMs);
+                late |= !responsive.test(progress);
             }
         }
         boolean tooFew =
@@ -50,16 +62,23 @@ final class InSyncRules {
         Blocker blocker = tooFew
                 ? Blocker.TOO_FEW_COPIES
                 : !late ? null : proposal == null ? Blocker.REPLICAS_UNRESPONSIVE : Blocker.WAITING_FOR_VOTERS;
-        return new Leadership(
-                replicas,
-                proposal,
-                tooFew ? before.committed() : Math.max(before.committed(), lowest),
-                blocker,
-                before.blocker() == null ? nowMs : before.blockedSinceMs());
+        long committed = tooFew ? before.committed() : Math.max(before.committed(), lowest);
+        boolean stuck = before.blocker() != null && committed == before.committed();
+        return new Leadership(replicas, proposal, committed, blocker, stuck ? before.blockedSinceMs() : nowMs);
+    }
+
+    private static int responsiveMembers(Map<Copy, Progress> replicas, Shard shard, Predicate<Progress> responsive) {
+        int count = 1; // the master
+        for (Copy member : shard.inSync()) {
+            Progress progress = replicas.get(member);
+            count += progress != null && responsive.test(progress) ? 1 : 0;
+        }
+        return count;
     }
 
     private static void record(
-            Map<Copy, Progress> replicas, Shard shard, QuorumEvent event, long nowMs, long streamEnd) {
+            Map<Copy, Progress> replicas, Deadlines deadlines, QuorumEvent event, long nowMs, long streamEnd) {
+        Shard shard = deadlines.shard();
         for (Copy member : shard.inSync()) {
             if (!member.equals(shard.leader().copy())) {
                 replicas.computeIfAbsent(member, _ -> Progress.unknown(nowMs, streamEnd));
@@ -75,24 +94,23 @@ final class InSyncRules {
             replicas.put(
                     copy,
                     replicas.getOrDefault(copy, Progress.unknown(nowMs, streamEnd))
-                            .acknowledged(offset));
+                            .acknowledged(offset, nowMs, deadlines.slowAfterMs(replicas, copy, nowMs)));
         } else if (event instanceof QuorumEvent.LinkClosed(Copy copy)) {
             replicas.computeIfPresent(copy, (_, progress) -> progress.disconnected());
         }
     }
 
-    /** Renews deadlines, starts and stops waiting for candidates, and forgets unlisted replicas that have left. */
+    /** Starts and stops waiting for candidates, and forgets unlisted replicas that have left. */
     private static void review(
             Map<Copy, Progress> replicas,
             Shard shard,
             MapChange.@Nullable SetInSync proposal,
-            long nowMs,
+            Predicate<Progress> eligible,
             long streamEnd) {
         replicas.entrySet()
                 .removeIf(replica -> replica.getValue().closed() && !listed(replica.getKey(), shard, proposal));
-        replicas.replaceAll((copy, former) -> {
-            Progress progress = former.at(nowMs, streamEnd);
-            if (listed(copy, shard, proposal) || !progress.responsive(nowMs)) {
+        replicas.replaceAll((copy, progress) -> {
+            if (listed(copy, shard, proposal) || !eligible.test(progress)) {
                 return progress.candidate() ? progress.joiningAt(-1) : progress;
             }
             boolean near = streamEnd - progress.acked() <= NEARLY_CAUGHT_UP_BYTES;
@@ -102,19 +120,25 @@ final class InSyncRules {
 
     /**
      * Adds the candidates that have caught up. Removes the unresponsive members only if enough responsive copies remain,
-     * because the master itself may be the one that is cut off.
+     * because the master itself may be the one that is cut off. Removes at most {@code spare} slow members.
      */
-    private static MapChange.@Nullable SetInSync propose(Map<Copy, Progress> replicas, Shard shard, long nowMs) {
+    private static MapChange.@Nullable SetInSync propose(
+            Map<Copy, Progress> replicas, Shard shard, Predicate<Progress> responsive, int spare) {
         List<Copy> added = new ArrayList<>(0);
         List<Copy> unresponsive = new ArrayList<>(0);
+        List<Copy> slow = new ArrayList<>(0);
         replicas.forEach((copy, progress) -> {
             if (progress.candidate() && progress.acked() >= progress.joinOffset()) {
                 added.add(copy);
-            } else if (!progress.responsive(nowMs) && shard.inSync().contains(copy)) {
+            } else if (!responsive.test(progress) && shard.inSync().contains(copy)) {
                 unresponsive.add(copy);
+            } else if (progress.latency().slow()
+                    && slow.size() < spare
+                    && shard.inSync().contains(copy)) {
+                slow.add(copy);
             }
         });
-        if (added.isEmpty() && unresponsive.isEmpty()) {
+        if (added.isEmpty() && unresponsive.isEmpty() && slow.isEmpty()) {
             return null;
         }
         Set<Copy> next = new TreeSet<>(shard.inSync());
@@ -122,6 +146,7 @@ final class InSyncRules {
             next.removeIf(former -> former.nodeId().equals(copy.nodeId()));
             next.add(copy);
         }
+        slow.forEach(next::remove);
         unresponsive.retainAll(next);
         if (shard.phase() != Shard.Phase.ENFORCED || next.size() - unresponsive.size() >= shard.minInSync()) {
             unresponsive.forEach(next::remove);

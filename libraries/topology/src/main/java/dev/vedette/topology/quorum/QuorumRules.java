@@ -35,13 +35,18 @@ public final class QuorumRules {
 
     private QuorumRules() {}
 
+    /** Handles one event with the default limits. */
+    public static Step step(QuorumState state, QuorumEvent event, long nowMs, long streamEnd) {
+        return step(state, event, nowMs, streamEnd, ReplicaLimits.DEFAULT);
+    }
+
     /**
      * Handles one event.
      *
      * @param nowMs a monotonic clock; it affects only how soon a replica is removed, never safety
      * @param streamEnd the node's replication offset, including every change that it has made or applied
      */
-    public static Step step(QuorumState state, QuorumEvent event, long nowMs, long streamEnd) {
+    public static Step step(QuorumState state, QuorumEvent event, long nowMs, long streamEnd, ReplicaLimits limits) {
         boolean newMap = false;
         Leader self = state.self();
         Endpoint endpoint = state.endpoint();
@@ -72,9 +77,10 @@ public final class QuorumRules {
         boolean newRole = otherCluster || !role.equals(state.role());
         Leadership leadership = newRole ? Leadership.NEW : state.leadership();
         Shard shard = map == null ? null : map.shardOf(self.nodeId());
-        if (role instanceof Role.Leading && shard != null && shard.phase() != Shard.Phase.OFF) {
+        if (role instanceof Role.Leading && map != null && shard != null && shard.phase() != Shard.Phase.OFF) {
 
-            leadership = InSyncRules.step(leadership, shard, event, nowMs, streamEnd);
+            int copies = Math.max(shard.minInSync(), map.writeQuorum().copies());
+            leadership = InSyncRules.step(leadership, new Deadlines(limits, shard, copies), event, nowMs, streamEnd);
 
         } else {
             leadership = Leadership.NEW;
