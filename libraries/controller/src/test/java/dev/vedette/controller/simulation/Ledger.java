@@ -22,6 +22,7 @@ final class Ledger {
     long migrations;
 
     private final World world;
+private final Survivors survivors;
     private final History[] confirmed = new History[History.SLOTS];
     private final long[] writtenMs = new long[History.SLOTS];
 
@@ -33,6 +34,7 @@ final class Ledger {
 
     Ledger(World world) {
         this.world = world;
+survivors = new Survivors(world);
         Arrays.fill(confirmed, History.EMPTY);
     }
 
@@ -81,9 +83,11 @@ final class Ledger {
         map = next;
         for (int slot = 0; slot < History.SLOTS; slot++) {
             // A slot loses its owner only when an operator has forgotten every node of the shard.
-            if (owner(slot) == null || owner(slot).equals(forced)) {
-                confirmed[slot] = History.EMPTY;
-            }
+            if (owner(slot) == null) {
+ confirmed[slot] = History.EMPTY;
+} else if (owner(slot).equals(forced)) {
+ confirmed[slot] = survivors.longestPrefix(map, forced, slot, confirmed[slot]);
+}
         }
         if (change != null) {
             checkCopies();
@@ -109,6 +113,7 @@ final class Ledger {
     }
 
     void checkCopies() {
+survivors.observe();
         for (Machine machine : world.machines) {
             if (waived
                     || map == null
