@@ -54,6 +54,7 @@ public final class Directives {
     public static final Set<String> OWN = Set.of(
             "aof-recover-tail",
             "repl-backlog-max-size",
+            "replica-keep-replaced-data",
             "replica-refuse-empty-master",
             "write-quorum",
             "write-quorum-timeout",
@@ -263,6 +264,7 @@ public final class Directives {
             yesNo("replica-lazy-flush", false).alias("slave-lazy-flush"),
             yesNo("replica-announced", true),
             yesNo("replica-refuse-empty-master", false),
+            yesNo("replica-keep-replaced-data", true),
             checkedText(
                     "repl-assumed-replica-version",
                     "redis-7.0",

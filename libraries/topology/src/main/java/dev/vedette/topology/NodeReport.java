@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param diskFailing true while the node's persistence fails, so that it would refuse writes as a master
  * @param autoRecover the node's {@code write-quorum-auto-recover}
  * @param claimedCopies the ids that its data had before a crash; the data is complete unless its volume was rolled back
+ * @param lineage null from a version that does not record it
  */
 public record NodeReport(
         long sequence,
@@ -49,7 +50,8 @@ public record NodeReport(
         long keys,
         boolean diskFailing,
         boolean autoRecover,
-        @Nullable List<String> claimedCopies) {
+        @Nullable List<String> claimedCopies,
+        @Nullable Lineage lineage) {
 
     public NodeReport {
         proposals = List.copyOf(proposals);

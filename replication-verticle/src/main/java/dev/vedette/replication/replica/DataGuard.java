@@ -41,7 +41,7 @@ final class DataGuard {
 
     /**
      * Checks whether the master's data may replace this node's. The future is already complete if no data is at risk,
-     * and fails with {@link EmptyMasterException} if the sync is refused.
+     * and fails with {@link EmptyMasterException} if the master is refused. It also fails if the store cannot keep its data.
      *
      * @param replid the master's replication ID
      */
@@ -49,8 +49,11 @@ final class DataGuard {
         StreamIdentity mine = node.history().identity();
         Backlog backlog = node.history().backlog();
         boolean mayLose = master.savesLostWrites() && backlog != null && backlog.historyBytes() > 0;
-        if (replid.equals(mine.replid()) || (!mayLose && !config.refuseEmptyMaster())) {
+        if (replid.equals(mine.replid()) || (!mayLose && !config.refuseEmptyMaster() && !master.managed())) {
             return Future.succeededFuture();
+        }
+        if (!mayLose && !config.refuseEmptyMaster() && (mine.offset() == 0 || !master.savesLostWrites())) {
+            return keepData(false);
         }
         return MasterInfoQuery.ask(node.vertx(), config, master.host(), master.port())
                 .transform(answer -> {
@@ -59,13 +62,13 @@ final class DataGuard {
                         node.log().log(
                                 INFO,
                                 "Could not read the master's replication IDs from INFO: " + reason(answer.cause()));
-                        return saveLostWrites(config, master, mine, MasterInfo.UNRELATED);
+                        return protect(config, master, mine, MasterInfo.UNRELATED);
                     }
                     long shared = facts.sharedWith(mine);
                     boolean suspicious = facts.empty() && shared == MasterInfo.UNRELATED;
                     return suspicious && config.refuseEmptyMaster()
                             ? refuseIfThereAreKeys(config, master)
-                            : saveLostWrites(config, master, mine, shared);
+                            : protect(config, master, mine, shared);
                 });
     }
 
@@ -79,22 +82,33 @@ final class DataGuard {
                                     + " is empty (or recently started empty) and has an unrelated replication ID; this replica"
                                     + " has " + count
                                     + " keys. To sync anyway, run CONFIG SET replica-refuse-empty-master no"))
-                    : saveLostWrites(config, master, node.history().identity(), MasterInfo.UNRELATED);
+                    : protect(config, master, node.history().identity(), MasterInfo.UNRELATED);
         });
+    }
+
+    private Future<Void> protect(ReplicationConfig config, Follow master, StreamIdentity mine, long shared) {
+        return saveLostWrites(config, master, mine, shared)
+                .compose(whole -> master.managed() && shared < mine.offset()
+                        ? keepData(whole && shared != MasterInfo.UNRELATED)
+                        : Future.succeededFuture());
+    }
+
+    private Future<Void> keepData(boolean tailSaved) {
+        return node.store().ask(new ToStore.KeepData(tailSaved)).mapEmpty();
     }
 
     /**
      * Saves the stream after offset {@code shared}. If that is unknown, uses the last offset that another node
-     * received.
+     * received. Returns true if that whole part was saved.
      */
-    private Future<Void> saveLostWrites(ReplicationConfig config, Follow master, StreamIdentity mine, long shared) {
+    private Future<Boolean> saveLostWrites(ReplicationConfig config, Follow master, StreamIdentity mine, long shared) {
         if (!master.savesLostWrites()) {
-            return Future.succeededFuture();
+            return Future.succeededFuture(false);
         }
         long from = shared == MasterInfo.UNRELATED ? node.history().sharedOffset() : shared;
         Backlog backlog = node.history().backlog();
         if (backlog == null || from < 0 || from >= mine.offset() || backlog.end() != mine.offset()) {
-            return Future.succeededFuture();
+            return Future.succeededFuture(false);
         }
         long readable = backlog.firstCommand();
         long begin = backlog.covers(from + 1) ? from : readable;
@@ -121,7 +135,7 @@ final class DataGuard {
                     } else if (saved.result() > 0) {
                         reportSaved(name, saved.result(), begin + 1, mine.offset());
                     }
-                    return Future.succeededFuture();
+                    return Future.succeededFuture(saved.succeeded() && begin == from);
                 });
     }
 

@@ -409,8 +409,10 @@ final class MasterLink implements FullSync.Link {
             }
             if (answer.succeeded()) {
                 startSync(replid, offset);
-            } else {
+            } else if (answer.cause() instanceof DataGuard.EmptyMasterException) {
                 end(new Ending.EmptyMaster(reason(answer.cause())));
+            } else {
+                end(new Ending.LoadFailed(reason(answer.cause())));
             }
         });
     }

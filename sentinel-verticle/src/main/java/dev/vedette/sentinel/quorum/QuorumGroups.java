@@ -171,12 +171,15 @@ public final class QuorumGroups {
     /**
      * Runs SENTINEL QUORUM RECOVER-SHARD.
      *
-     * @param chosen the server to promote, or null for the one with the most data
+     * @param chosen the server to promote, or null for the best copy
      */
-    public Future<String> recoverShard(Master master, @Nullable Address chosen, boolean force) {
-        return command(
-                master,
-                group -> group.mode.commands.recoverShard(chosen == null ? null : group.views.polled(chosen), force));
+    public Future<String> recoverShard(Master master, @Nullable Address chosen, boolean force, boolean dryRun) {
+        return command(master, group -> {
+            String address = chosen == null ? null : group.views.polled(chosen);
+            return dryRun
+                    ? group.mode.commands.previewRecovery(address, force)
+                    : group.mode.commands.recoverShard(address, force);
+        });
     }
 
     public Future<String> raiseFeatureLevel(Master master) {

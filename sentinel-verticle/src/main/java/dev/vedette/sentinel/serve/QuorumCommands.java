@@ -5,6 +5,7 @@ import dev.vedette.controller.group.QuorumStatus;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Master;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.topology.local.ToVoter.RecoverShard;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -39,6 +40,10 @@ final class QuorumCommands {
             call.answer(status(access.quorum().status(master)));
             return;
         }
+        if (action.equals("recover-shard")) {
+            recoverShard(call, master);
+            return;
+        }
         boolean force = call.size() > 4 && call.words().getLast().equalsIgnoreCase("force");
         List<String> rest = call.words().subList(4, call.size() - (force ? 1 : 0));
         Future<String> outcome = switch (action) {
@@ -50,13 +55,25 @@ final class QuorumCommands {
                 call.size() == 4 ? access.quorum().raiseFeatureLevel(master) : Future.failedFuture(SYNTAX);
             case "recover-voters" ->
                 rest.isEmpty() ? access.quorum().recoverVoters(master, force) : Future.failedFuture(SYNTAX);
-            case "recover-shard" ->
-                rest.isEmpty()
-                        ? access.quorum().recoverShard(master, null, force)
-                        : address(rest).compose(node -> access.quorum().recoverShard(master, node, force));
             default -> Future.failedFuture(SYNTAX);
         };
         outcome.onComplete(text -> call.answer(new Reply.Simple(text)), failure -> fail(call, failure));
+    }
+
+    private void recoverShard(SentinelCall call, Master master) {
+        List<String> arguments = call.words().subList(4, call.size());
+        RecoverShard request = RecoverShard.parse(arguments);
+        if (request == null) {
+            call.answer(ReplyValues.error(SYNTAX));
+            return;
+        }
+        Future<String> outcome = request.host() == null
+                ? access.quorum().recoverShard(master, null, request.force(), request.dryRun())
+                : address(arguments.subList(0, 2))
+                        .compose(node -> access.quorum().recoverShard(master, node, request.force(), request.dryRun()));
+        outcome.onComplete(
+                text -> call.answer(request.dryRun() ? new Reply.Bulk(ByteText.bytes(text)) : new Reply.Simple(text)),
+                failure -> fail(call, failure));
     }
 
     /** Parses a host and a port. A name that no longer resolves is kept, so that its node can still be forgotten. */

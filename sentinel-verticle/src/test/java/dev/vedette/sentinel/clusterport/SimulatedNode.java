@@ -49,6 +49,8 @@ final class SimulatedNode implements ClusterNode {
                         stub(Store.Replication.class, Map.of("portOf", port)),
                         "replies",
                         stub(Store.Replies.class, Map.of()),
+                        "replid",
+                        "replid",
                         "isSharded",
                         true,
                         "wantedQuorum",

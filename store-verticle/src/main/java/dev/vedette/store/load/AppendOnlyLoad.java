@@ -32,11 +32,17 @@ final class AppendOnlyLoad {
     sealed interface Outcome {
         /**
          * @param point the verified replication position, or null
+         * @param estimate the likely position if it could not be verified, or null
          * @param recent the last bytes of the stream, to seed the backlog
          * @param database the database that is selected at the end of the files
          */
         @SuppressWarnings("ArrayRecordComponent") // never compared
-        record Loaded(StoredFiles files, StoredPosition.@Nullable Point point, byte[] recent, int database)
+        record Loaded(
+                StoredFiles files,
+                StoredPosition.@Nullable Point point,
+                StoredPosition.@Nullable Point estimate,
+                byte[] recent,
+                int database)
                 implements Outcome {}
 
         /** There is no AOF. */
@@ -268,9 +274,8 @@ final class AppendOnlyLoad {
     private void loaded() {
         StoredPosition position = files().position();
         StoredPosition.Point point = position == null || skippedCommands ? null : position.point();
-        dataset.appendOnly.loadedOffset = position == null || skippedCommands ? -1 : position.estimatedOffset();
         if (point != null) {
-            readRecent(point, recent -> end(new Outcome.Loaded(files(), point, recent, database)));
+            readRecent(point, recent -> end(new Outcome.Loaded(files(), point, null, recent, database)));
             return;
         }
         if (files().claimsPosition() && !dataset.appendOnly.reloading) {
@@ -279,7 +284,8 @@ final class AppendOnlyLoad {
                     "The AOF does not match its stored replication position: it was edited, or cut short by a power"
                             + " loss. Replication will use a full sync.");
         }
-        end(new Outcome.Loaded(files(), null, NONE, database));
+        StoredPosition.Point estimate = position == null || skippedCommands ? null : position.estimate();
+        end(new Outcome.Loaded(files(), null, estimate, NONE, database));
     }
 
     private void readRecent(StoredPosition.Point point, Consumer<byte[]> then) {

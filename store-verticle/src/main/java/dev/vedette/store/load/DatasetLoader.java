@@ -18,6 +18,7 @@ import dev.vedette.store.persistence.snapshot.ReplicationPoint;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.replication.sync.MasterConnection;
+import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
@@ -100,8 +101,8 @@ public final class DatasetLoader {
                                 position = point.localWrites()
                                         ? null
                                         : new Store.Loaded(point.replid(), point.offset(), true, true);
-                            } else if (dataset.appendOnly.loadedOffset >= 0) {
-                                position = new Store.Loaded("", dataset.appendOnly.loadedOffset, true, false);
+                            } else {
+                                restoreEstimate(loaded.estimate());
                             }
                             master.select(loaded.database());
                             dataset.persistence.dirty = 0;
@@ -113,6 +114,15 @@ public final class DatasetLoader {
                     }
                 })
                 .startWithRecovery(replicas);
+    }
+
+    /** Keeps the offset of an AOF that a power loss has truncated, because failovers compare it. A new ID rules out a partial resync. */
+    private void restoreEstimate(StoredPosition.@Nullable Point estimate) {
+        if (estimate != null && !estimate.localWrites()) {
+            roles.restore(ReplicationState.newReplid(), estimate.offset(), false, new byte[0]);
+            roles.abandonHistory(); // leaves a master no previous ID to revert to
+            position = new Store.Loaded(estimate.replid(), estimate.offset(), true, false);
+        }
     }
 
     private void loadDump() {

@@ -63,6 +63,7 @@ class ServerConfigTest {
         actual.remove("dir");
         assertEquals("0", actual.remove("repl-backlog-max-size"));
         assertEquals("no", actual.remove("replica-refuse-empty-master"));
+        assertEquals("yes", actual.remove("replica-keep-replaced-data"));
         assertEquals("off", actual.remove("write-quorum"));
         assertEquals("5000", actual.remove("write-quorum-timeout"));
         assertEquals("no", actual.remove("write-quorum-auto-recover"));

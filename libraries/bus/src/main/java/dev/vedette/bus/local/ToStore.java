@@ -159,6 +159,14 @@ public sealed interface ToStore {
     record CountKeys() implements ToStore {}
 
     /**
+     * Request: a full sync is about to replace data that the master may lack. The store replies once it has saved the data or has no need to, and fails
+     * the request if the sync must wait.
+     *
+     * @param tailSaved true if a lost-writes file has every write that the master lacks
+     */
+    record KeepData(boolean tailSaved) implements ToStore {}
+
+    /**
      * Reports that writes missing from the new master were saved to a file before the full sync.
      *
      * @param file the file's name in the node's directory

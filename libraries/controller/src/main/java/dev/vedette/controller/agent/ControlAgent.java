@@ -40,6 +40,7 @@ public final class ControlAgent {
     private final Promises promises;
     private final Proposer proposer;
     private final Reporter reporter;
+    private final LineageKeeper lineage;
     private final List<Consumer<ClusterMap>> mapListeners = new ArrayList<>();
     private String host;
     private boolean hostLearned;
@@ -56,9 +57,10 @@ public final class ControlAgent {
         Leader self = new Leader(stored.nodeId(), platform.newId(), platform.newId());
         QuorumState initial = QuorumState.start(self, store.endpoint(host), stored.map(), stored.fence());
         driver = new QuorumDriver(platform, store, initial, this::mapAccepted, this::reportChanged);
-        promises = new Promises(platform, store, driver, stored.founding());
+        lineage = new LineageKeeper(store, initial, stored.lineage());
+        promises = new Promises(platform, store, driver, lineage, stored.founding());
         proposer = new Proposer(store, driver, promises);
-        reporter = new Reporter(platform.clock(), store, driver, promises, proposer);
+        reporter = new Reporter(platform.clock(), store, driver, promises, proposer, lineage);
     }
 
     public Store store() {
@@ -162,6 +164,8 @@ public final class ControlAgent {
     }
 
     private void mapAccepted(ClusterMap map) {
+        lineage.mapAccepted(state());
+        observeEpoch(store.condition().linked());
         promises.mapAccepted(map);
         List.copyOf(mapListeners).forEach(listener -> listener.accept(map));
         proposer.mapAccepted();
@@ -264,6 +268,10 @@ public final class ControlAgent {
 
     /** Gives the server its first role. {@code loaded} is null if its data has no replication position. */
     public void start(Store.@Nullable Loaded loaded) {
+        if (loaded != null && map() != null) {
+            lineage.loaded(loaded.replid());
+            promises.file.save();
+        }
         driver.start(loaded);
         if (store.isSharded() && map() == null) {
             becomeLone(false);
@@ -275,6 +283,7 @@ public final class ControlAgent {
     /** Catches up with the time and the store. Call after a change of the configuration or of a plain server's role. */
     public void refresh() {
         driver.tick();
+        recordEpoch(store.condition().linked());
         Endpoint endpoint = store.endpoint(host);
         if (!endpoint.equals(state().endpoint())) {
             driver.step(new QuorumEvent.EndpointChanged(endpoint));
@@ -284,6 +293,25 @@ public final class ControlAgent {
         if (map() != null || store.wantedQuorum().enabled() || reporter.isPolled()) {
             keepTicking();
         }
+    }
+
+    /** Call when the state of the master link has changed. */
+    public void linkChanged() {
+        recordEpoch(store.condition().linked());
+    }
+
+    private void recordEpoch(boolean synced) {
+        if (observeEpoch(synced)) {
+            promises.file.save();
+        }
+    }
+
+    private boolean observeEpoch(boolean synced) {
+        return driver.isStarted() && !isLone() && lineage.observe(state(), synced);
+    }
+
+    public LineageKeeper lineage() {
+        return lineage;
     }
 
     private void keepTicking() {
@@ -344,6 +372,7 @@ public final class ControlAgent {
     /** Call when the whole snapshot of a full sync is being served. */
     public void fullSyncEnded() {
         driver.copies.fullSyncEnded(driver.hasWriteQuorum() && identity() != null);
+        recordEpoch(true);
     }
 
     /** Call when the master's stream was applied only in part, and the link is being closed. */

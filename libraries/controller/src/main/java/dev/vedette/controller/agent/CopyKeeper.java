@@ -37,7 +37,6 @@ final class CopyKeeper {
     private String nextCopyId;
     private List<String> starts;
     private List<String> formerIds = List.of();
-    private long loadedOffset;
 
     /** Whether the copy comes from a claim that the map has not confirmed yet. */
     private boolean resumed;
@@ -87,11 +86,6 @@ final class CopyKeeper {
         return formerIds.isEmpty() ? null : formerIds;
     }
 
-    /** Returns the offset by which the voters compare this copy, although a power loss has reset the store's. */
-    long comparableOffset(long offset) {
-        return formerIds.isEmpty() ? offset : Math.max(offset, loadedOffset);
-    }
-
     /** Returns the offset up to which this copy's own data counts as held. */
     long heldOffset() {
         return fsyncedFrom < 0 ? Long.MAX_VALUE : store.fsyncedOffset();
@@ -110,7 +104,6 @@ final class CopyKeeper {
         resumed = true;
         starts = append(Objects.requireNonNullElse(claim.starts(), List.of(storedStartId)), startId);
         formerIds = Objects.requireNonNullElse(claim.formerIds(), List.of());
-        loadedOffset = loaded.offset();
         if (claim.fsynced() && succession) {
             formerIds = append(formerIds, claim.copyId());
             platform.info(

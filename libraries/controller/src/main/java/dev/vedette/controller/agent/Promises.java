@@ -25,7 +25,7 @@ final class Promises {
     /** A first map that is being stored. The node obeys it only once a restart would remember it. */
     private @Nullable ClusterMap firstMap;
 
-    Promises(Platform platform, Store store, QuorumDriver driver, @Nullable Founding stored) {
+    Promises(Platform platform, Store store, QuorumDriver driver, LineageKeeper lineage, @Nullable Founding stored) {
         this.store = store;
         this.driver = driver;
         founding = stored;
@@ -33,7 +33,8 @@ final class Promises {
         file = new FileSaver(platform, () -> "the node's state to " + store.stateFile(), () -> {
             QuorumState state = driver.state();
             ClusterMap map = firstMap != null ? firstMap : state.map();
-            StateFile contents = new StateFile(StateFile.FORMAT, state.self().nodeId(), map, founding, state.fence());
+            StateFile contents = new StateFile(
+                    StateFile.FORMAT, state.self().nodeId(), map, founding, state.fence(), lineage.stored());
             Path path = store.stateFile();
             return () -> platform.disk().replace(path, MapJson.write(contents) + "\n");
         });

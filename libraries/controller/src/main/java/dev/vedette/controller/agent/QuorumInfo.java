@@ -121,7 +121,7 @@ public final class QuorumInfo {
         Node master = map.masterOf(shard);
         if (master.failed() || !master.startId().equals(shard.leader().startId())) {
             return "The master " + master.endpoint() + " has failed and has no successor yet. Start the nodes of its"
-                    + " shard. If no in-sync copy is left, run CLUSTER RECOVER-SHARD on one of them.";
+                    + " shard. If no in-sync copy is left, run CLUSTER RECOVER-SHARD on one of them, first with DRYRUN.";
         }
         long usable = shard.inSync().stream()
                 .map(copy -> map.nodes().get(copy.nodeId()))

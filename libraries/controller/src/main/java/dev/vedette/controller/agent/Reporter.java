@@ -19,18 +19,26 @@ final class Reporter {
     private final QuorumDriver driver;
     private final Promises promises;
     private final Proposer proposer;
+    private final LineageKeeper lineage;
     private final List<Promise<NodeReport>> polls = new ArrayList<>();
     private @Nullable NodeReport lastEssentials;
     private boolean wasLinked;
     private long sequence;
     private long polledSequence;
 
-    Reporter(Clock clock, Store store, QuorumDriver driver, Promises promises, Proposer proposer) {
+    Reporter(
+            Clock clock,
+            Store store,
+            QuorumDriver driver,
+            Promises promises,
+            Proposer proposer,
+            LineageKeeper lineage) {
         this.clock = clock;
         this.store = store;
         this.driver = driver;
         this.promises = promises;
         this.proposer = proposer;
+        this.lineage = lineage;
     }
 
     NodeReport report() {
@@ -68,7 +76,7 @@ final class Reporter {
                 map == null || (map.sharded() && !whole) ? 0 : map.version(),
                 map == null ? 0 : state.fence(),
                 driver.isStarted() && state.role() instanceof Role.Leading(long epoch) ? epoch : 0,
-                whole && !newcomer ? driver.copies.comparableOffset(condition.offset()) : 0,
+                whole && !newcomer ? condition.offset() : 0,
                 condition.priority(),
                 !driver.isStarted() || condition.loading(),
                 whole ? driver.blockedMs() : Math.min(1, driver.blockedMs()),
@@ -79,7 +87,8 @@ final class Reporter {
                 whole && !newcomer ? condition.keys() : 0,
                 condition.diskFailing(),
                 condition.autoRecover(),
-                driver.copies.claimedIds());
+                driver.copies.claimedIds(),
+                lineage.report(condition.linked() || state.role() instanceof Role.Leading));
     }
 
     Future<NodeReport> poll(long knownSequence, long timeoutMs) {

@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param founding the founding that this node has accepted, if any
  * @param fence the lowest generation whose maps the node accepts
+ * @param lineage null in a file from a version that did not record it
  */
 record StateFile(
         int format,
         String nodeId,
         @Nullable ClusterMap map,
         @Nullable Founding founding,
-        long fence) {
+        long fence,
+        LineageKeeper.@Nullable Stored lineage) {
     static final int FORMAT = 1;
     private static final Pattern REDIS_NODE_LINE = Pattern.compile("\\s*\\p{XDigit}{40} \\S*:\\d+");
 
@@ -33,7 +35,7 @@ record StateFile(
             text = platform.disk().read(path);
             // As in Redis, an empty cluster-config-file means a new node.
             if (text == null || (text.isEmpty() && sharded)) {
-                return new StateFile(FORMAT, platform.newId(), null, null, 0);
+                return new StateFile(FORMAT, platform.newId(), null, null, 0, null);
             }
             StateFile stored = MapJson.read(text, StateFile.class);
             if (stored.format != FORMAT) {

@@ -111,6 +111,9 @@ public interface Store {
 
     Condition condition();
 
+    /** Returns the current replication ID. */
+    String replid();
+
     /** Returns the end of the replication stream. */
     long offset();
 

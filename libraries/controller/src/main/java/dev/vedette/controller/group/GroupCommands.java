@@ -88,13 +88,20 @@ public final class GroupCommands implements OperatorCommands.Members {
                 .map("OK");
     }
 
-    /** Promotes the server at this address, or else the one with the most data. */
+    /** Promotes the server at this address, or else the best copy. */
     public Future<String> recoverShard(@Nullable String address, boolean force) {
-        NodeReport there = controller.nodes.report(address);
-        Predicate<NodeReport> choice =
-                address == null ? null : node -> there != null && node.startId().equals(there.startId());
-        return withMajority(map -> shared.recoverShard(map, map.onlyShard(), choice, force))
+        return withMajority(map -> shared.recoverShard(map, map.onlyShard(), choice(address), force))
                 .map("OK "::concat);
+    }
+
+    /** Returns the dry run of {@link #recoverShard}, in the format of INFO. */
+    public Future<String> previewRecovery(@Nullable String address, boolean force) {
+        return withMajority(map -> shared.previewRecovery(map, map.onlyShard(), choice(address), force));
+    }
+
+    private @Nullable Predicate<NodeReport> choice(@Nullable String address) {
+        NodeReport there = controller.nodes.report(address);
+        return address == null ? null : node -> there != null && node.startId().equals(there.startId());
     }
 
     /** Also works for a founding that did not finish. */

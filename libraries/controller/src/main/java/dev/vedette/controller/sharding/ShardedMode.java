@@ -9,6 +9,7 @@ import dev.vedette.controller.voter.Controller;
 import dev.vedette.controller.voter.Mode;
 import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -101,13 +103,25 @@ public final class ShardedMode implements Mode {
             case ToVoter.RecoverVoters recover when map != null -> members.commands.recoverVoters(map, recover.force());
             case ToVoter.RaiseFeatureLevel _ when map != null -> members.commands.raiseFeatureLevel(map);
             case ToVoter.RecoverShard recover ->
-                map != null && shard != null && shard.phase() == Shard.Phase.ENFORCED
-                        ? members.commands.recoverShard(map, shard, null, recover.force())
+                map != null && shard != null
+                        ? recoverShard(map, shard, recover)
                         : Future.failedFuture(
                                 "This shard has no write quorum. To change its master, use CLUSTER FAILOVER FORCE");
             case ToVoter.RecoverVoters _, ToVoter.RaiseFeatureLevel _ ->
                 Future.failedFuture("This node has met no other node, so it needs no voters");
         };
+    }
+
+    private Future<String> recoverShard(ClusterMap map, Shard shard, ToVoter.RecoverShard request) {
+        Predicate<NodeReport> choice = request.host() == null ? null : copy -> isNamed(copy.endpoint(), request);
+        return request.dryRun()
+                ? members.commands.previewRecovery(map, shard, choice, request.force())
+                : members.commands.recoverShard(map, shard, choice, request.force());
+    }
+
+    private static boolean isNamed(Endpoint server, ToVoter.RecoverShard request) {
+        return (server.host().equals(request.host()) || server.hostname().equals(request.host()))
+                && (server.port() == request.port() || server.tlsPort() == request.port());
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -69,27 +70,32 @@ public final class OperatorCommands {
     /** Promotes the chosen node, or else the best remaining copy. */
     public Future<String> recoverShard(
             ClusterMap map, Shard shard, @Nullable Predicate<NodeReport> choice, boolean force) {
-        return members.survey(map)
-                .compose(keys -> {
-                    PromotionRules rules = PromotionRules.ofShards(map, keys.keySet()).stream()
-                            .filter(each -> each.shard().equals(shard))
-                            .findAny()
-                            .orElseThrow();
-                    refuse(RecoveryRules.againstForcedPromotion(rules, force, choice != null));
-                    if (choice == null && keys.containsValue(-1L)) {
-                        refuse("A server has not reported its keys yet. Repeat the command in a moment");
-                    }
-                    NodeReport chosen = choice == null
-                            ? RecoveryRules.bestCopy(rules, report -> keys.getOrDefault(report, 0L))
-                            : rules.reports().stream().filter(choice).findAny().orElse(null);
-                    if (chosen == null || !rules.isRegistered(chosen) || chosen.loading()) {
-                        return Future.failedFuture((choice == null ? "No server is" : "That server is not")
-                                + " ready to become the master. Start it and wait until it has loaded its data");
-                    }
+        return plan(map, shard, choice, force)
+                .compose(plan -> {
+                    refuse(plan.refusal);
+                    NodeReport chosen = Objects.requireNonNull(plan.chosen);
                     return commit(
-                            rules.promotion(chosen, false, true), "Promoted " + RecoveryRules.describe(rules, chosen));
+                            plan.rules.promotion(chosen, false, true),
+                            "Promoted " + RecoveryRules.describe(plan.rules, chosen));
                 })
                 .onFailure(refusal -> platform.warn("RECOVER-SHARD failed: " + refusal.getMessage()));
+    }
+
+    /** Describes the outcome that {@link #recoverShard} would have, and changes nothing. */
+    public Future<String> previewRecovery(
+            ClusterMap map, Shard shard, @Nullable Predicate<NodeReport> choice, boolean force) {
+        return plan(map, shard, choice, force).map(RecoveryPlan::preview);
+    }
+
+    private Future<RecoveryPlan> plan(
+            ClusterMap map, Shard shard, @Nullable Predicate<NodeReport> choice, boolean force) {
+        return members.survey(map).map(keys -> {
+            PromotionRules rules = PromotionRules.ofShards(map, keys.keySet()).stream()
+                    .filter(each -> each.shard().equals(shard))
+                    .findAny()
+                    .orElseThrow();
+            return new RecoveryPlan(rules, keys, choice, force);
+        });
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -79,12 +80,15 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
     boolean isComplete(NodeReport report) {
         return !report.loading()
                 && shard.mayPromote(report.copy(), report.offset())
-                && (!report.stale() || isEnforced() || shard.ledBy(report.nodeId()) || masterIsEmpty());
+                && (!report.stale() || isEnforced() || shard.ledBy(report.nodeId()) || isAheadOfMaster(report));
     }
 
-    private boolean masterIsEmpty() {
+    /** Returns true if the master is empty, or has restarted with less data than this replica has. */
+    private boolean isAheadOfMaster(NodeReport replica) {
         NodeReport master = master();
-        return master != null && !master.loading() && master.offset() == 0;
+        return master != null
+                && !master.loading()
+                && (master.offset() == 0 || (!isLed() && new CopyRanking(this).provesAhead(replica, master)));
     }
 
     /** Returns why a node cannot become the master automatically, or null. */
@@ -104,7 +108,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
         if (shard.ledBy(report.nodeId())) {
             return null;
         }
-        if (!masterIsEmpty() && !shard.isOffsetComparable(report)) {
+        if (!shard.isOffsetComparable(report) && !isAheadOfMaster(report)) {
             return "may lack the shard's imported slots";
         }
         return report.priority() == 0 ? "has priority 0" : null;
@@ -122,8 +126,20 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
     public List<NodeReport> candidates() {
         return reports.stream()
                 .filter(report -> !shard.ledBy(report.nodeId()) && objection(report) == null)
-                .sorted(BEST_FIRST)
+                .sorted(isEnforced() ? BEST_FIRST : byHistory())
                 .toList();
+    }
+
+    /** Without an in-sync set, a replica may be arbitrarily outdated. A stale one therefore gains nothing by its priority. */
+    private Comparator<NodeReport> byHistory() {
+        CopyRanking ranking = new CopyRanking(this);
+        Comparator<NodeReport> longestFirst = Comparator.comparingLong(report -> -ranking.provenOffset(report));
+        boolean anyStale = reports.stream().anyMatch(report -> report.stale() && objection(report) == null);
+        return (anyStale
+                        ? longestFirst
+                        : Comparator.comparingInt(NodeReport::priority).thenComparing(longestFirst))
+                .thenComparingLong(report -> -ranking.epoch(report))
+                .thenComparing(BEST_FIRST);
     }
 
     private boolean hasClaim(NodeReport report) {
@@ -191,10 +207,11 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
     }
 
     private boolean mayResume(NodeReport master) {
+        ToLongFunction<NodeReport> offset = isEnforced() ? NodeReport::offset : new CopyRanking(this)::provenOffset;
         return isComplete(master)
                 && reports.stream()
                         .filter(other -> !shard.ledBy(other.nodeId()) && isComplete(other) && other.priority() != 0)
-                        .noneMatch(other -> other.offset() > master.offset());
+                        .noneMatch(other -> offset.applyAsLong(other) > offset.applyAsLong(master));
     }
 
     /** Returns the change that lets a master lead again after a restart that kept its copy, or null. */

@@ -6,9 +6,7 @@ import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +34,8 @@ public final class RecoveryRules {
             }
             String objections = rules.objections();
             return "No in-sync copy is available" + (objections.isEmpty() ? "" : " (" + objections + ")")
-                    + ". Start one of the in-sync servers. If their data is lost, use " + recoverShard;
+                    + ". Start one of the in-sync servers. If their data is lost, use " + recoverShard
+                    + ". Add DRYRUN first to see which copy it would promote";
         }
         if (master.diskFailing()) {
             return name + " cannot save its data. Check whether its disk is full, hung or read-only";
@@ -108,25 +107,11 @@ public final class RecoveryRules {
                 : null;
     }
 
-    /** Returns an in-sync copy, or else the one with the highest offset among the nodes that have keys. */
-    static @Nullable NodeReport bestCopy(PromotionRules rules, ToLongFunction<NodeReport> keys) {
-        return rules.reports().stream()
-                .filter(report -> rules.isRegistered(report) && !report.loading())
-                .max(Comparator.comparing(rules::isComplete)
-                        .thenComparing(report -> keys.applyAsLong(report) > 0)
-                        .thenComparingLong(NodeReport::offset)
-                        .thenComparingLong(keys)
-                        .thenComparing(report -> rules.shard().ledBy(report.nodeId())))
-                .orElse(null);
-    }
-
     /** Returns the copy that {@code write-quorum-auto-recover} promotes, once all servers are back and allow it, or null. */
     static @Nullable NodeReport automaticChoice(PromotionRules rules) {
         boolean allowed = rules.hasNoCopy()
                 && rules.reports().stream().allMatch(report -> report.autoRecover() && rules.isRegistered(report));
-        return allowed && againstForcedPromotion(rules, false, false) == null
-                ? bestCopy(rules, NodeReport::keys)
-                : null;
+        return allowed && againstForcedPromotion(rules, false, false) == null ? new CopyRanking(rules).best() : null;
     }
 
     /** Describes a forced promotion, and what it may lose. */
@@ -137,7 +122,8 @@ public final class RecoveryRules {
                 .collect(Collectors.joining());
         return chosen.endpoint() + " at offset " + chosen.offset()
                 + ". Confirmed writes may be missing: any after that offset, up to the end of epoch "
-                + rules.shard().epoch() + others;
+                + rules.shard().epoch() + others
+                + ". A server with data that the new master may lack saves it to replaced-*.rdb in its dir";
     }
 
     private static Stream<Node> unresponsive(PromotionRules rules) {

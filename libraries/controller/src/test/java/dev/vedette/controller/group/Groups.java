@@ -6,6 +6,7 @@ import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.Leader;
+import dev.vedette.topology.Lineage;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.MapRules;
 import dev.vedette.topology.NodeReport;
@@ -33,6 +34,9 @@ public final class Groups {
         public boolean diskFailing;
         public long mapVersion = 1;
         public long blockedMs;
+        public long keys;
+        public boolean stale;
+        public @Nullable Lineage lineage;
 
         @Nullable
         Founding founding;
@@ -61,12 +65,13 @@ public final class Groups {
                     blockedMs,
                     founding,
                     List.of(),
-                    false,
+                    stale,
                     0,
-                    0,
+                    keys,
                     diskFailing,
                     false,
-                    null);
+                    null,
+                    lineage);
         }
     }
 

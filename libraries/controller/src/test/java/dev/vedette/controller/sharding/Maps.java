@@ -72,6 +72,7 @@ final class Maps {
                 0,
                 false,
                 false,
+                null,
                 null);
     }
 }

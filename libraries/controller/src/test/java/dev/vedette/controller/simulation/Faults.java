@@ -123,6 +123,7 @@ final class Faults {
             foreign = foreign.next();
         }
         server.volume.data = foreign;
+        server.volume.replid = "foreign";
         server.volume.inodes = world.random.nextLong();
         server.volume.files.keySet().removeIf(file -> file.startsWith(SimulatedStore.AOF));
         server.start();

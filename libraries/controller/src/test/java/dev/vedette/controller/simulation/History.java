@@ -43,15 +43,19 @@ final class History {
     }
 
     History commonPrefix(History other) {
- History mine = this;
- History theirs = other;
- while (!mine.equals(theirs)) {
-  if (mine.length > theirs.length) { mine = mine.before; } else { theirs = theirs.before; }
- }
- return mine;
-}
+        History mine = this;
+        History theirs = other;
+        while (!mine.equals(theirs)) {
+            if (mine.length > theirs.length) {
+                mine = mine.before;
+            } else {
+                theirs = theirs.before;
+            }
+        }
+        return mine;
+    }
 
-boolean startsWith(History prefix) {
+    boolean startsWith(History prefix) {
         History at = this;
         while (at.length > prefix.length) {
             at = at.before;

@@ -22,7 +22,7 @@ final class Ledger {
     long migrations;
 
     private final World world;
-private final Survivors survivors;
+    private final Survivors survivors;
     private final History[] confirmed = new History[History.SLOTS];
     private final long[] writtenMs = new long[History.SLOTS];
 
@@ -34,7 +34,7 @@ private final Survivors survivors;
 
     Ledger(World world) {
         this.world = world;
-survivors = new Survivors(world);
+        survivors = new Survivors(world);
         Arrays.fill(confirmed, History.EMPTY);
     }
 
@@ -84,10 +84,10 @@ survivors = new Survivors(world);
         for (int slot = 0; slot < History.SLOTS; slot++) {
             // A slot loses its owner only when an operator has forgotten every node of the shard.
             if (owner(slot) == null) {
- confirmed[slot] = History.EMPTY;
-} else if (owner(slot).equals(forced)) {
- confirmed[slot] = survivors.longestPrefix(map, forced, slot, confirmed[slot]);
-}
+                confirmed[slot] = History.EMPTY;
+            } else if (owner(slot).equals(forced)) {
+                confirmed[slot] = survivors.longestPrefix(map, forced, slot, confirmed[slot]);
+            }
         }
         if (change != null) {
             checkCopies();
@@ -113,7 +113,7 @@ survivors = new Survivors(world);
     }
 
     void checkCopies() {
-survivors.observe();
+        survivors.observe();
         for (Machine machine : world.machines) {
             if (waived
                     || map == null

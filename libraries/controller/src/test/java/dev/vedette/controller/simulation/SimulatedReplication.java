@@ -20,6 +20,7 @@ final class SimulatedReplication implements Store.Replication {
         Pipe up;
         Pipe down;
         long id;
+        String replid;
 
         /** The newest stream that the replica has received, or null before the master's reply. */
         History received;
@@ -105,6 +106,7 @@ final class SimulatedReplication implements Store.Replication {
         History data = store.data;
         boolean partial = position.length > 0 && data.startsWith(position) && !backlogLost;
         link.id = ++linkIds;
+        link.replid = store.replid;
         replicas.add(link);
         store.agent.links().progressed(link.id, link.identity, partial, 0);
         link.down.send(partial ? () -> link.replica.receive(link, data) : () -> link.replica.load(link, data));
@@ -125,6 +127,7 @@ final class SimulatedReplication implements Store.Replication {
             if (term == startedIn) {
                 syncing = false;
                 store.loading = false;
+                store.replid = link.replid;
                 store.apply(snapshot);
                 store.agent.fullSyncEnded();
                 process.after(process.world.latencyMs(), () -> receive(link, link.received));
@@ -142,6 +145,8 @@ final class SimulatedReplication implements Store.Replication {
     private void receive(Link link, History data) {
         link.received = data;
         if (link.equals(upstream) && !syncing) {
+            store.replid = link.replid;
+            store.agent.linkChanged();
             store.apply(data);
             acknowledge();
         }
@@ -209,6 +214,7 @@ final class SimulatedReplication implements Store.Replication {
 
     @Override
     public void lead() {
+        store.renewReplid();
         detach();
         master = null;
     }

@@ -33,8 +33,10 @@ final class SimulatedStore implements Store {
     History data = History.EMPTY;
     boolean loading = true;
 
-    /** True if the replication position did not survive the restart. */
+    /** True if the data cannot be continued by a partial resync. */
     boolean positionLost;
+
+    String replid = "";
 
     private final Machine machine;
     private final Setup setup;
@@ -73,14 +75,29 @@ final class SimulatedStore implements Store {
         fsynced = data;
         loading = false;
         positionLost = !volume.verified;
-        agent.start(volume.data == null ? null : new Loaded("replid", data.length, true, volume.verified));
+        Loaded loaded = volume.data == null ? null : new Loaded(volume.replid, data.length, true, volume.verified);
+        replid = volume.replid;
+        if (loaded == null || positionLost || !replication.isReplica()) {
+            renewReplid();
+        }
+        agent.start(loaded);
+    }
+
+    void renewReplid() {
+        replid = machine.host + "-" + process.nowMs() + "-" + data.length;
+    }
+
+    @Override
+    public String replid() {
+        return replid;
     }
 
     void shutDown() {
         if (!loading && machine.disk == Machine.DiskState.WORKING) {
             machine.volume.data = data;
-            machine.volume.verified = !positionLost;
-            agent.stop("replid");
+            machine.volume.verified = true;
+            machine.volume.replid = replid;
+            agent.stop(replid);
         }
     }
 
@@ -130,6 +147,7 @@ final class SimulatedStore implements Store {
         data = History.EMPTY;
         fsynced = null;
         aofGeneration++;
+        renewReplid();
         positionLost = false;
         process.world.ledger.checkCopies();
     }
@@ -150,10 +168,12 @@ final class SimulatedStore implements Store {
         }
         long startMs = process.nowMs();
         History written = data;
+        String writtenReplid = replid;
         int generation = aofGeneration;
         Disk.Task write = () -> {
             process.disk.requireSpace();
             machine.volume.data = written;
+            machine.volume.replid = writtenReplid;
             machine.volume.verified = true;
         };
         process.disk.inBackground(write, error -> {
@@ -216,7 +236,7 @@ final class SimulatedStore implements Store {
     @Override
     public Condition condition() {
         return new Condition(
-                positionLost ? 0 : data.length,
+                data.length,
                 data.keys(),
                 machine.priority,
                 loading,

@@ -16,6 +16,8 @@ final class Volume {
     /** The saved data, or null. */
     History data;
 
+    String replid = "";
+
     /** False if the end of the AOF matches no checkpoint. */
     boolean verified = true;
 
@@ -28,6 +30,7 @@ final class Volume {
         copy.files.putAll(files);
         copy.inodes = inodes;
         copy.data = data;
+        copy.replid = replid;
         copy.verified = verified;
         return copy;
     }

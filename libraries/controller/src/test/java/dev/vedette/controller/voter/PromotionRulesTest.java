@@ -132,7 +132,7 @@ class PromotionRulesTest {
         assertNotNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), false, false));
         assertNull(RecoveryRules.againstForcedPromotion(rules(m, p, q), true, false));
         p.offset = 900;
-        assertEquals(q.build(), RecoveryRules.bestCopy(rules(m, p, q), report -> 1));
+        assertEquals(q.build(), new CopyRanking(rules(m, p, q), report -> 1).best());
         assertTrue(String.valueOf(RecoveryRules.againstForcedPromotion(rules(m, p), false, false))
                 .contains("q:6379"));
         assertNull(RecoveryRules.againstForcedPromotion(rules(m, p), true, false));
@@ -158,12 +158,12 @@ class PromotionRulesTest {
     }
 
     @Test
-    void theBestCopyHasKeysAndThenTheHighestOffset() {
+    void withoutEpochsTheBestCopyHasKeysAndThenTheHighestOffset() {
         m.offset = 900;
         q.offset = 200;
         assertEquals(
                 q.build(),
-                RecoveryRules.bestCopy(rules(m, p, q), report -> report.nodeId().equals("m") ? 0 : 5));
+                new CopyRanking(rules(m, p, q), report -> report.nodeId().equals("m") ? 0 : 5).best());
     }
 
     @Test

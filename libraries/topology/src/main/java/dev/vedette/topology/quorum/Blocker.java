@@ -7,7 +7,7 @@ public enum Blocker {
     NO_MAP(
             "This server has no role yet. Check that at least three sentinels monitor it and that a majority of them is running."),
     NOT_PROMOTED(
-            "This server was the master, but it has restarted or lost its data. The sentinels will promote an in-sync copy; if none is left, use SENTINEL QUORUM RECOVER-SHARD."),
+            "This server was the master, but it has restarted or lost its data. The sentinels will promote an in-sync copy; if none is left, use SENTINEL QUORUM RECOVER-SHARD, first with DRYRUN."),
     TOO_FEW_COPIES("The in-sync set is too small. Start a replica, or wait for it to finish synchronizing."),
     REPLICAS_UNRESPONSIVE("Too few in-sync replicas are responding. Restart them or add a replica."),
     WAITING_FOR_VOTERS(

@@ -103,6 +103,7 @@ final class SimulatedNode {
                 0,
                 false,
                 false,
+                null,
                 null);
     }
 

@@ -516,6 +516,12 @@ final class InfoReport {
         field("repl_backlog_first_byte_offset", first);
         field("repl_backlog_histlen", backlog ? Math.max(0, offset - first + 1) : 0);
         dataset.control.info.get().forEach(this::field);
+        if (state.replacedDataFile != null) {
+            field("replaced_data_file", state.replacedDataFile);
+        }
+        if (state.replacedDataError != null) {
+            field("replaced_data_error", state.replacedDataError);
+        }
         if (state.lostFiles() > 0) {
             field("lost_writes", state.lostWrites());
             field("lost_writes_files", state.lostFiles());

@@ -151,7 +151,9 @@ public final class ClusterCommands {
         String recover = "Promotes the best remaining copy of a shard that has no in-sync copy.";
         ofVoter("discover", 2, "Lists the servers in this node's Hazelcast cluster.", _ -> new ToVoter.Discover());
         ofVoter("raise-feature-level", 2, raise, _ -> new ToVoter.RaiseFeatureLevel());
-        ofVoter("recover-shard", -2, recover, ToVoter.RecoverShard::new);
+        query("recover-shard", "7.0.0", -2, recover, in -> in.node::recoverShard)
+                .flags(ADMIN, NOSCRIPT, CommandFlag.NO_MULTI)
+                .tips(VARIES);
         ofVoter("recover-voters", -2, "Founds new voters after their majority is lost.", ToVoter.RecoverVoters::new);
         ofVoter("voters", 2, "Reports the voters and their leader.", _ -> new ToVoter.Status());
     }

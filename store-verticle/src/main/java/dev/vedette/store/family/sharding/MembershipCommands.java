@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The CLUSTER subcommands about this node, its links and its membership. */
@@ -255,6 +256,16 @@ record MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
             }
         }
         call.fail(Errors.SYNTAX);
+    }
+
+    void recoverShard(Call call) {
+        ToVoter request = ToVoter.RecoverShard.parse(
+                IntStream.range(2, call.argc()).mapToObj(call.args()::text).toList());
+        if (request == null) {
+            call.fail(Errors.SYNTAX);
+        } else {
+            cluster.changes.await(call, cluster.controlPlane.ask(request));
+        }
     }
 
     /** Sends the voter a request whose only option is FORCE, and replies with its text. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredPosition {
 
     /**
-     * The verified replication position at the end of the files.
+     * The replication position at the end of the files.
      *
      * @param localWrites whether the data includes writes that clients made on a replica
      * @param verbatimBytes how many bytes at the end of the last file equal the replication stream
@@ -102,9 +102,11 @@ public final class StoredPosition {
                 content.length() - verified.verbatimFrom());
     }
 
-    /** Returns the offset at the end of the files, assuming that they continue the last checkpoint. Never use it for a resync. */
-    public long estimatedOffset() {
-        return anchor.startOffset() + content.length();
+    /** Returns the position at the end of the files, assuming that they continue the last checkpoint. Never use it for a resync. */
+    public Point estimate() {
+        AofHistory history = position.history();
+        return new Point(
+                history.replid(), Math.max(0, anchor.startOffset() + content.length()), history.localWrites(), 0);
     }
 
     /** Returns null unless these are the original files of a server that had replicas and did not shut down cleanly. */

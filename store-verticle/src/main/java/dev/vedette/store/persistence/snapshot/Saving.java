@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class Saving {
     private final Supplier<@Nullable ReplicationPoint> point;
 
     private @Nullable Snapshot running;
+    private @Nullable Snapshot copying;
     private long lastTryMillis;
     private long dirtyAtCut;
     private long temporaryFiles;
@@ -165,6 +167,22 @@ public final class Saving {
         return true;
     }
 
+    /** Saves the dataset to another file, independently of the dump. {@code done} receives null once it is fsynced, or else the error. */
+    public void saveCopy(Path target, Consumer<@Nullable String> done) {
+        Path temporary = target.resolveSibling("temp-" + environment.pid() + "." + ++temporaryFiles + ".rdb");
+        DumpFile file = new DumpFile(
+                target,
+                temporary,
+                new DumpReplacement(),
+                config.getBool("rdb-save-incremental-fsync"),
+                environment.log());
+        copying = Snapshot.of(keyspace, style(null), file, environment, _ -> {}, failure -> {
+            copying = null;
+            done.accept(failure == null ? null : reason(failure));
+        });
+        copying.start();
+    }
+
     /** Starts a background save as soon as none is running (BGSAVE SCHEDULE, or BGSAVE inside MULTI). */
     public void schedule() {
         state.bgsaveScheduled = true;
@@ -284,8 +302,11 @@ public final class Saving {
         return message == null ? failure.getClass().getSimpleName() : message;
     }
 
-    /** Cancels the running background save, if any, and deletes its temporary file. The save ends asynchronously. */
+    /** Cancels the running background saves, if any, and deletes their temporary files. A save ends asynchronously. */
     public void cancel() {
+        if (copying != null) {
+            copying.cancel();
+        }
         Snapshot current = running;
         if (current != null) {
             current.cancel();

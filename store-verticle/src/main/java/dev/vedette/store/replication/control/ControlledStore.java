@@ -209,6 +209,11 @@ public final class ControlledStore implements Store {
     }
 
     @Override
+    public String replid() {
+        return dataset.replication.replid();
+    }
+
+    @Override
     public long offset() {
         return dataset.changes.offset();
     }

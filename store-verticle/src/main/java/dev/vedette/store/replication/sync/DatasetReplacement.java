@@ -46,6 +46,8 @@ public final class DatasetReplacement {
 
     private static final String LOADING = "MASTER <-> REPLICA sync: Loading DB in memory";
 
+    final ReplacedData replacedData;
+
     private final Instance instance;
     private final Dataset dataset;
     private final ServerStats stats;
@@ -87,6 +89,7 @@ public final class DatasetReplacement {
         this.appendOnly = appendOnly;
         this.loader = loader;
         this.garbage = garbage;
+        replacedData = new ReplacedData(instance, dataset, saving, control.lineage());
     }
 
     private void log(String line) {
@@ -238,6 +241,7 @@ public final class DatasetReplacement {
             file.inForce();
         }
         appendOnly.datasetReplaced();
+        dataset.replication.replacedDataError = null;
         control.fullSyncEnded();
         return at;
     }

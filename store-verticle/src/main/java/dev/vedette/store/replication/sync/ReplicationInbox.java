@@ -86,7 +86,15 @@ public final class ReplicationInbox {
             case ToStore.SnapshotCancel cancel -> snapshots.cancel(cancel);
             case ToStore.SnapshotArrives arrives -> fullSync.arrives(arrives);
             case ToStore.LoadSnapshot load -> fullSync.load(load, answer(message));
+            case ToStore.KeepData keep ->
+                fullSync.replacedData
+                        .keep(keep.tailSaved())
+                        .onComplete(_ -> reply(message, ""), failure -> message.fail(1, failure.getMessage()));
             case ToStore.CountKeys count -> reply(message, dataset.keyspace.size());
+            case ToStore.MasterLink link -> {
+                reports.take(link);
+                control.linkChanged();
+            }
             case ToStore report -> reports.take(report);
         }
     }
@@ -136,6 +144,7 @@ public final class ReplicationInbox {
             case ToStore.OpenStream open -> true;
             case ToStore.SnapshotRequest request -> true;
             case ToStore.LoadSnapshot load -> true;
+            case ToStore.KeepData keep -> true;
             case ToStore other -> false;
         };
     }

@@ -70,6 +70,12 @@ public final class ReplicationState {
     /** The master's command that this replica could not apply. Null unless the replica still needs its full sync. */
     public @Nullable String rejectedCommand;
 
+    /** The last file to which this node saved its data before a full sync, or null. */
+    public @Nullable String replacedDataFile;
+
+    /** Why that save fails and the full sync waits, or null. */
+    public @Nullable String replacedDataError;
+
     private long lostWrites;
     private int lostFiles;
     private String lastLostFile = "";
@@ -195,6 +201,7 @@ public final class ReplicationState {
         masterSocket = null;
         masterHost = null;
         masterPort = 0;
+        replacedDataError = null;
         emptied = false;
         rejectedCommand = null;
     }

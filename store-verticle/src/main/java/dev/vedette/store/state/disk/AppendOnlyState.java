@@ -25,9 +25,6 @@ public final class AppendOnlyState implements ReplyGate.Reader {
     /** True during DEBUG LOADAOF. Replication from a master must not start meanwhile. */
     public boolean reloading;
 
-    /** The likely offset of data that was loaded from files that a server wrote, even if their end is unverified; otherwise -1. */
-    public long loadedOffset = -1;
-
     public boolean rewriteInProgress;
     public boolean rewriteScheduled;
     /** Wall-clock start time of the current rewrite. */
