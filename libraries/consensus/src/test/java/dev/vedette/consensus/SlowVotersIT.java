@@ -59,16 +59,16 @@ class SlowVotersIT {
     }
 
     @Test
-void electsALeaderWhenTheMajorityNeedsTheOnlySlowVoter() {
-group.found("a", "b", "c");
-String leader = group.leader("a", "b", "c");
-Path slow = group.directory(others(leader).getFirst());
-group.onDirectoryFsync(directory -> blockFor(directory.startsWith(slow) ? 1500 : 0));
-group.stop(leader);
-group.commit(others(leader).getLast(), addSlot(0));
-}
+    void electsALeaderWhenTheMajorityNeedsTheOnlySlowVoter() {
+        group.found("a", "b", "c");
+        String leader = group.leader("a", "b", "c");
+        Path slow = group.directory(others(leader).getFirst());
+        group.onDirectoryFsync(directory -> blockFor(directory.startsWith(slow) ? 1500 : 0));
+        group.stop(leader);
+        group.commit(others(leader).getLast(), addSlot(0));
+    }
 
-@Test
+    @Test
     void theLeaderStaysAndCommitsWhenAnAppendOutlastsEveryTimeout() {
         group.found("a", "b", "c");
         String leader = group.leader("a", "b", "c");

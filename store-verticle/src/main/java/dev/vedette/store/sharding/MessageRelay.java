@@ -17,8 +17,8 @@ import java.util.concurrent.Executor;
 /**
  * Carries published messages to the subscribers of other nodes, as CLUSTER RELAY commands.
  *
- * <p>The publisher's node sends every message to the other nodes of its shard. It also sends a plain message to the
- * master of each other shard, which forwards it to its replicas. The replicas of a failed master get it directly.
+ * <p>The publisher's node sends each message directly to every receiving node. So no delivery depends on a third node,
+ * and a failover cannot reorder or repeat messages.
  * Messages do not enter the change stream, so they also reach a replica that is still synchronizing.
  */
 public final class MessageRelay {
@@ -27,7 +27,7 @@ public final class MessageRelay {
     public enum Kind {
         /** Deliver it to the subscribers of a channel. */
         CHANNEL,
-        /** Deliver it to the subscribers of a channel, and forward it to the rest of the shard. */
+        /** Deliver it to the subscribers of a channel, and forward it to the rest of the shard. Only older versions send it. */
         FORWARD,
         /** Deliver it to the subscribers of a shard channel. */
         SHARD
@@ -63,9 +63,10 @@ public final class MessageRelay {
         }
         batch.held.joinRound();
         batch.sends.add(() -> {
-            sendToOwnShard(sharded ? Kind.SHARD : Kind.CHANNEL, channel, message);
-            if (!sharded) {
-                sendToOtherShards(channel, message);
+            if (sharded) {
+                sendToOwnShard(Kind.SHARD, channel, message);
+            } else {
+                sendToAll(channel, message);
             }
         });
     }
@@ -89,21 +90,11 @@ public final class MessageRelay {
         }
     }
 
-    private void sendToOtherShards(byte[] channel, byte[] message) {
+    private void sendToAll(byte[] channel, byte[] message) {
         SlotLayout layout = state.layout();
-        byte[] forward = encode(Kind.FORWARD, channel, message);
-        Shard own = layout.shard();
-        for (Shard shard : layout.map().shards().values()) {
-            Node master = layout.map().masterOf(shard);
-            if (own == null || shard.id().equals(own.id())) {
-                continue;
-            }
-            if (master.failed()) {
-                byte[] direct = encode(Kind.CHANNEL, channel, message);
-                layout.replicasOf(shard).forEach(replica -> send(replica, direct));
-            } else {
-                send(master, forward);
-            }
+        if (layout.shard() != null) {
+            byte[] command = encode(Kind.CHANNEL, channel, message);
+            layout.map().nodes().values().forEach(node -> send(node, command));
         }
     }
 

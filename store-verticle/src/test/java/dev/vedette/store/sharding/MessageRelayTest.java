@@ -55,13 +55,13 @@ class MessageRelayTest implements MessageLinks {
         sent.clear();
         relay.publish(publisher, sharded, TEXT, TEXT);
         node.server.advance(1);
-        return sent;
+        return sent.stream().sorted().toList();
     }
 
     @Test
     void eachNodeIsReachedOnce() {
         assertEquals(List.of("own-replica SHARD"), publish(true));
-        assertEquals(List.of("own-replica CHANNEL", "master FORWARD"), publish(false));
+        assertEquals(List.of("master CHANNEL", "own-replica CHANNEL", "replica CHANNEL"), publish(false));
         node.commit(new MapChange.SetFailed("master", true));
         assertEquals(List.of("own-replica CHANNEL", "replica CHANNEL"), publish(false));
 

@@ -42,7 +42,14 @@ class ClusterFailoverIT {
                 assertEquals("1", client.text("WAIT", "1", "60000"));
             }
 
-            master.signal("KILL");
+            try (TestClient subscriber = replica.connect()) {
+                subscriber.call("SUBSCRIBE", "news");
+                master.signal("KILL");
+                reply(nodes.get(1), "PUBLISH", "news", "before the failover");
+                assertEquals(
+                        "before the failover",
+                        subscriber.read().elements().get(2).text());
+            }
             Eventually.equal("a write on the replica", "2", () -> reply(replica, "APPEND", KEY, "b"));
             awaitRedirect(nodes.get(1), replica);
 

@@ -58,7 +58,9 @@ class DiskWatchTest {
     }
 
     private List<String> run(long... probeMs) {
-        List<DiskWatch> watches = VOTERS.stream().map(voter -> watch(voter, probeMs[VOTERS.indexOf(voter)])).toList();
+        List<DiskWatch> watches = VOTERS.stream()
+                .map(voter -> watch(voter, probeMs[VOTERS.indexOf(voter)]))
+                .toList();
         for (; nowMs < 30_000; nowMs += 100) {
             writesByEndMs.getOrDefault(nowMs, List.of()).forEach(done -> done.accept(null));
             watches.forEach(DiskWatch::check);
@@ -69,15 +71,24 @@ class DiskWatchTest {
     @SuppressWarnings("unchecked")
     private DiskWatch watch(Voter self, long probeMs) {
         Clock clock = fake(Clock.class, (_, _, _) -> 1000 + nowMs);
-        Disk disk = fake(Disk.class, (_, _, arguments) -> writesByEndMs.computeIfAbsent(nowMs + probeMs, _ -> new ArrayList<>()).add((Consumer<@Nullable String>) arguments[1]));
-        Transport transport = fake(Transport.class, (_, method, arguments) -> method.getName().equals("serve")
-                ? handlers.computeIfAbsent(self.address(), _ -> (BiFunction<Object, String, Object>) arguments[1])
-                : requireNonNull(handlers.get(arguments[0])).apply(arguments[2], ""));
+        Disk disk = fake(
+                Disk.class,
+                (_, _, arguments) -> writesByEndMs
+                        .computeIfAbsent(nowMs + probeMs, _ -> new ArrayList<>())
+                        .add((Consumer<@Nullable String>) arguments[1]));
+        Transport transport = fake(
+                Transport.class,
+                (_, method, arguments) -> method.getName().equals("serve")
+                        ? handlers.computeIfAbsent(
+                                self.address(), _ -> (BiFunction<Object, String, Object>) arguments[1])
+                        : requireNonNull(handlers.get(arguments[0])).apply(arguments[2], ""));
         Log log = fake(Log.class, (_, method, arguments) -> switch (method.getName()) {
             case "status" -> new VoterStatus(VoterStatus.Role.FOLLOWER, null, 1, VOTERS, Map.of(), null);
             case "identity" -> new Identity(self, "cluster", 0, false, 0);
             case "directory" -> Path.of("raft");
-            case "suspend" -> events.add(self.id() + (arguments[0] == null ? " resumed" : " suspended") + " at " + nowMs / 1000 + " s");
+            case "suspend" ->
+                events.add(
+                        self.id() + (arguments[0] == null ? " resumed" : " suspended") + " at " + nowMs / 1000 + " s");
             default -> throw new UnsupportedOperationException(method.getName());
         });
         return new DiskWatch(new Platform(clock, disk, new Random(0), (_, _) -> {}), log, transport, "disk");
