@@ -106,7 +106,7 @@ class RecoveryIT {
                 "copy2:address=" + ShardedCluster.address(outdated) + ",in_sync=no,evidence=history");
         await(voter, command + " 127.0.0.1 1", "That server is not ready");
         await(voter, command + " 127.0.0.1 " + outdated.port(), "Promoted " + ShardedCluster.address(outdated));
-        await(outdated, "EXISTS paid", "0");
+        Eventually.holds("the named copy serves", () -> assertEquals("0", send(outdated, "EXISTS paid")));
     }
 
     @Test

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.TestClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,6 +121,34 @@ class QuorumDisksIT {
             group.start(intact);
             group.start(master);
             assertNotEquals(rolledBack, group.write());
+        }
+    }
+
+    @Test
+    void aCopyWithoutPersistenceThatMissedARecoveryIsSavedWhenItReturns() throws IOException {
+        try (QuorumDeployment group = new QuorumDeployment(directory, "write-quorum majority", "")) {
+            List<DeployedNode> replicas = replicas(group);
+            DeployedNode survivor = group.write();
+            Stream.concat(replicas.stream(), group.sentinels.stream())
+                    .forEach(other -> group.partitions.separate(survivor.port(), other.port()));
+            group.kill(replicas.toArray(DeployedNode[]::new));
+            for (DeployedNode replica : replicas) {
+                Files.deleteIfExists(replica.directory().resolve("dump.rdb"));
+                group.start(replica);
+            }
+            String recover = "SENTINEL QUORUM RECOVER-SHARD group 127.0.0.1 "
+                    + replicas.getFirst().port() + " FORCE";
+            group.await(
+                    "the recovery",
+                    () -> assertTrue(send(group.sentinels.getFirst(), recover).startsWith("OK")));
+            group.await("the empty copy serves", () -> assertEquals("0", send(replicas.getFirst(), "DBSIZE")));
+            group.partitions.heal(survivor.port());
+            group.awaitHealthy(3);
+            String file = String.valueOf(
+                    TestClient.info(survivor.port(), "replication").get("replaced_data_file"));
+            assertTrue(group.log().contains("saved to " + file), group::log);
+            assertTrue(
+                    Files.readString(Path.of(file), StandardCharsets.ISO_8859_1).contains("key0"));
         }
     }
 

@@ -97,7 +97,8 @@ public final class LineageKeeper {
      */
     boolean observe(QuorumState now, boolean synced) {
         Shard shard = now.shard();
-        boolean leads = now.role() instanceof Role.Leading;
+        boolean leads =
+                now.role() instanceof Role.Leading && !store.replication().isReplica();
         if (shard == null || !(leads || (synced && now.role() instanceof Role.Following))) {
             return false;
         }
