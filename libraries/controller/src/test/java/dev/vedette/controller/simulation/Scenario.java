@@ -26,6 +26,9 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
         running("two of five voters are left", GROUP_OF_FIVE.or(CLUSTER_OF_SIX), TwoOfFive::votersAdviseRecovery),
         running("two of five voters suspect a master", CLUSTER_OF_SIX, TwoOfFive::votersFailNoMaster),
         new Scenario("two of five sentinels agree", GROUP_OF_FIVE, TwoOfFive::sentinelsFoundNoGroup),
+        running("two of five voters have fast disks", GROUP_OF_FIVE, TwoOfFive::fastDisksSuspendNoVoter),
+        running("planned failovers", _ -> true, PlannedFailovers::run),
+        running("one replica is slow", SPARE_COPY, Slowness::oneReplica),
     };
 
     /** Returns a scenario that starts with a healthy deployment under load. */

@@ -16,8 +16,12 @@ final class Slowness {
         World world = observer.world();
         long healthy = observer.writeFor(SAMPLE_MS);
         Machine slow = world.any(observer.replicas());
-        slow.lagMs = lagMs(world);
-        world.log(slow + " lags by " + slow.lagMs + " ms");
+        if (observer.deployment().setup.fsyncAlways() && world.chance(50)) {
+            slow.fsyncMs = lagMs(world) / 2;
+        } else {
+            slow.lagMs = lagMs(world);
+        }
+        world.log(slow + " lags by " + slow.lagMs + " ms, and its fsyncs by " + slow.fsyncMs + " ms");
         observer.writeFor(10_000);
         for (int i = 0; i < 8; i++) {
             long writes = observer.writeFor(SAMPLE_MS);
@@ -46,6 +50,10 @@ final class Slowness {
         observer.requireSteadyWrites(5000);
         observer.requireFailovers(0);
         observer.expect(observer.unknownOutcomes() == 0, "every command gets a reply");
+        if (observer.deployment().setup.serversPerShard() > 2) {
+            observer.master().crash();
+            observer.deployment().requireWrites("after a failover on slow disks");
+        }
         observer.heal();
     }
 }

@@ -48,6 +48,18 @@ final class TwoOfFive {
         return server.equals(observer.master()) || observer.replicas().contains(server);
     }
 
+    /** The two could not commit without the slow voters. */
+    static void fastDisksSuspendNoVoter(Observer observer) {
+        observer.world()
+                .require("there are five voters", () -> observer.voters().size() == 5);
+        List<Machine> slow = observer.voters().subList(2, 5);
+        slow.forEach(voter -> voter.fsyncMs = 6000);
+        boolean suspended =
+                observer.world().await(WAIT_MS, () -> !slow.stream().allMatch(voter -> voter.process.log.isActive()));
+        observer.expect(!suspended, "the slow voters keep voting");
+        observer.heal();
+    }
+
     /** The other three could still run a classic failover. */
     static void sentinelsFoundNoGroup(Deployment deployment) {
         GroupDeployment group = (GroupDeployment) deployment;
