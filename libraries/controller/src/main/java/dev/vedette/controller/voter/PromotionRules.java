@@ -176,8 +176,11 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
                 .filter(other -> other.offset() <= claimant.offset())
                 .toList();
         long crashed = notAhead.stream().filter(this::hasClaim).count();
+        // An older server reports offset 0 for a complete copy whose AOF was truncated, which proves nothing.
         return crashed >= Math.min(shard.minInSync(), shard.inSync().size())
-                || (masterEnded && notAhead.stream().anyMatch(other -> isComplete(other) && hasSeen(other, master)));
+                || (masterEnded
+                        && notAhead.stream()
+                                .anyMatch(other -> other.offset() > 0 && isComplete(other) && hasSeen(other, master)));
     }
 
     /**

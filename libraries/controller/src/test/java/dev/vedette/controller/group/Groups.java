@@ -36,6 +36,7 @@ public final class Groups {
         public long blockedMs;
         public long keys;
         public boolean stale;
+        public @Nullable List<String> claimedCopies;
         public @Nullable Lineage lineage;
 
         @Nullable
@@ -70,7 +71,7 @@ public final class Groups {
                     keys,
                     diskFailing,
                     false,
-                    null,
+                    claimedCopies,
                     lineage);
         }
     }

@@ -189,6 +189,16 @@ class PromotionRulesTest {
     }
 
     @Test
+    void aCompleteCopyWithoutAnOffsetConfirmsNoCrashedCopy() {
+        restart(m, "new");
+        restart(p, "new");
+        p.claimedCopies = List.of("copy");
+        assertNotNull(rules(m, p, q).confirmation());
+        q.offset = 0;
+        assertNull(rules(m, p, q).confirmation());
+    }
+
+    @Test
     void afterTheMastersRestartRefoundingNeedsEveryNode() {
         restart(m, "copy");
         assertNotNull(RecoveryRules.againstRefounding(map, rules(m, p).reports()));
