@@ -97,6 +97,9 @@ final class EffectRunner {
                 vertx.runOnContext(later -> nodeCommands.rewriteConfig(order.link()));
             }
             case Effect.DisconnectClients order -> nodeCommands.disconnectClients(order.link());
+            case Effect.CatchUp order ->
+                nodeCommands.catchUp(
+                        order.link(), shown(order.source()), order.source().port());
             case Effect.RewriteConfig order -> nodeCommands.rewriteConfig(order.link());
             case Effect.HandOver order ->
                 nodeCommands.handOver(

@@ -43,6 +43,11 @@ public interface ServerEnvironment extends Timers, ShutdownPort {
         return OtherServers.NONE;
     }
 
+    /** Returns connections that follow {@code tls-replication}, and may be authenticated as the replication user. */
+    default OtherServers replicationPeers() {
+        return OtherServers.NONE;
+    }
+
     /** Returns this server's voter. Called only in cluster mode. */
     default ControlPlane controlPlane() {
         return ControlPlane.NONE;

@@ -30,6 +30,7 @@ import dev.vedette.store.family.persistence.PersistenceCommands;
 import dev.vedette.store.family.persistence.Reload;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.pubsub.PubSubCommands;
+import dev.vedette.store.family.replication.CatchUpCommands;
 import dev.vedette.store.family.replication.ReplicationCommands;
 import dev.vedette.store.family.scripting.FunctionCommands;
 import dev.vedette.store.family.scripting.ScriptCommands;
@@ -64,9 +65,11 @@ import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.replication.role.ReplicationReports;
 import dev.vedette.store.replication.role.ReplicationSettingsFeed;
 import dev.vedette.store.replication.role.Roles;
+import dev.vedette.store.replication.role.TailClient;
 import dev.vedette.store.replication.sync.DatasetReplacement;
 import dev.vedette.store.replication.sync.MasterConnection;
 import dev.vedette.store.replication.sync.ReplicationInbox;
+import dev.vedette.store.replication.sync.SiblingStreams;
 import dev.vedette.store.sharding.ClusterMode;
 import dev.vedette.store.sharding.migration.MigrationCommands;
 import dev.vedette.store.sharding.migration.MigrationHost;
@@ -254,8 +257,16 @@ public final class StoreServer {
         loader = new DumpLoader(config, dataset.persistence, snapshotEnvironment, scripting::checkLibraries);
         snapshots = new Snapshots(keyspace, config, dataset.persistence, snapshotEnvironment, saving, records::tell);
         shutdown = new Shutdown(instance, dataset, clients, dispatcher, saving, appendOnly, environment);
-        ControlledStore controlled =
-                new ControlledStore(instance, dataset, clients, dispatcher, roles, records, snapshotEnvironment);
+        SiblingStreams siblings = new SiblingStreams(
+                instance,
+                dataset,
+                clients.pauses,
+                roles,
+                records,
+                fromMaster,
+                new TailClient(config, commands, environment.replicationPeers()));
+        ControlledStore controlled = new ControlledStore(
+                instance, dataset, clients, dispatcher, roles, siblings, records, snapshotEnvironment);
         control = controlled.agent;
         ConfigSaver configSaver =
                 new ConfigSaver(config, users::describeForRewrite, environment::aside, betweenCommands);
@@ -313,7 +324,7 @@ public final class StoreServer {
         commands.add(keyFamilies(otherServers, ServerCollation.of(config, environment.locale())));
         commands.add(clientFamilies());
         commands.add(serverFamilies(facts, otherServers, configSaver, environment::aside));
-        commands.add(replicationFamilies(failover));
+        commands.add(replicationFamilies(failover, siblings));
         for (ConfigLine line : config.renameLines()) {
             String refusal = commands.rename(line.words().get(1), line.words().get(2));
             if (refusal != null) {
@@ -391,9 +402,18 @@ public final class StoreServer {
     }
 
     /** Returns the commands for replication, quorum mode and cluster mode. */
-    private List<List<Command>> replicationFamilies(PlannedFailover failover) {
+    private List<List<Command>> replicationFamilies(PlannedFailover failover, SiblingStreams siblings) {
         return List.of(
-                new ReplicationCommands(instance, dataset, roles, failover, outbox, users, control).family(),
+                new ReplicationCommands(
+                                instance,
+                                dataset,
+                                roles,
+                                failover,
+                                outbox,
+                                users,
+                                control,
+                                new CatchUpCommands(instance, dataset, dispatcher, control, siblings))
+                        .family(),
                 new ControlCommands(control).family(),
                 new ClusterCommands(cluster, dataset, roles).family(MigrationCommands.subcommands(migrations)));
     }

@@ -211,6 +211,11 @@ public final class StoreVerticle extends VerticleBase {
         }
 
         @Override
+        public OtherServers replicationPeers() {
+            return new ServerConnections(vertx, () -> encryption == null ? null : encryption.ofReplication());
+        }
+
+        @Override
         public ControlPlane controlPlane() {
             DeliveryOptions options = new DeliveryOptions(LocalCodec.OPTIONS).setSendTimeout(ToVoter.TIMEOUT_MS);
             return request -> vertx.eventBus()

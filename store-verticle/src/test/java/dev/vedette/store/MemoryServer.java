@@ -156,6 +156,11 @@ public final class MemoryServer {
         }
 
         @Override
+        public OtherServers replicationPeers() {
+            return otherServers();
+        }
+
+        @Override
         public OtherServers otherServers() {
             return (server, opening, commands, replies) -> otherServers.ask(server, opening, commands, replies);
         }

@@ -6,6 +6,8 @@ import dev.vedette.bus.local.ToReplication.IdentityChanged;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The node's replication history: its replication IDs, its offset and, while the stream is open, the backlog. */
@@ -13,6 +15,11 @@ public final class ReplicationHistory {
 
     private static final long TAIL_BYTES_MAX =
             Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
+
+    private static final int ANCESTORS_MAX = 16;
+
+    /** The replication IDs before {@code replid2}, oldest first, each with the first offset that does not belong to it. */
+    private final SequencedMap<String, Long> ancestors = new LinkedHashMap<>();
 
     private StreamIdentity identity = StreamIdentity.fresh(StreamIdentity.NO_REPLID, 0);
     private long offset;
@@ -30,6 +37,12 @@ public final class ReplicationHistory {
     /** Returns the replication IDs with the current offset. */
     public StreamIdentity identity() {
         return new StreamIdentity(identity.replid(), identity.replid2(), identity.secondOffset(), offset);
+    }
+
+    /** Like {@link #identity()}, but with this ID as the previous one if it is an earlier ancestor. A replica can then miss several failovers. */
+    public StreamIdentity identityFor(String replid) {
+        Long end = ancestors.get(replid);
+        return end == null ? identity() : new StreamIdentity(identity.replid(), replid, end, offset);
     }
 
     /** Returns the current replication offset (master_repl_offset). */
@@ -62,6 +75,11 @@ public final class ReplicationHistory {
 
     /** Adopts the replication IDs and offset that the store reported. */
     public void set(StreamIdentity newIdentity) {
+        if (!newIdentity.replid().equals(identity.replid())) {
+            updateAncestors(newIdentity);
+        } else if (!newIdentity.replid2().equals(identity.replid2())) {
+            ancestors.clear();
+        }
         identity = newIdentity;
         offset = newIdentity.offset();
         if (offset > 0) {
@@ -87,7 +105,19 @@ public final class ReplicationHistory {
         drop();
     }
 
+    private void updateAncestors(StreamIdentity next) {
+        if (!next.replid2().equals(identity.replid())) {
+            ancestors.clear();
+        } else if (identity.secondOffset() >= 0) {
+            ancestors.put(identity.replid2(), identity.secondOffset());
+            if (ancestors.size() > ANCESTORS_MAX) {
+                ancestors.pollFirstEntry();
+            }
+        }
+    }
+
     private void drop() {
+        ancestors.clear();
         if (backlog != null) {
             backlog.release();
             backlog = null;

@@ -127,7 +127,7 @@ public final class Primary {
     /** Tries a partial resync. Returns false if a full sync is needed. */
     private boolean continues(ServedReplica replica) {
         ReplicaLink link = replica.link;
-        StreamIdentity mine = node.history().identity();
+        StreamIdentity mine = node.history().identityFor(link.replid());
         Backlog backlog = node.history().backlog();
         PsyncVerdict verdict = PsyncVerdict.of(mine, backlog, link.replid(), link.offset());
         switch (verdict) {

@@ -28,6 +28,11 @@ public final class NodeCommands {
         send(link, "EXEC");
     }
 
+    /** Makes a replica fetch the writes that only the replica at this address has. Redis replies with an error and changes nothing. */
+    public void catchUp(LinkId.ToNode link, String host, int port) {
+        send(link, "SLAVEOF", host + ":" + port, "CATCHUP");
+    }
+
     /** Disconnects a node's clients, so that they look up the master or a replica again. */
     public void disconnectClients(LinkId.ToNode link) {
         send(link, "CLIENT", "KILL", "TYPE", "normal");

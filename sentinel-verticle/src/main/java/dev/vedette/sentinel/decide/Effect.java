@@ -144,6 +144,9 @@ public sealed interface Effect {
      */
     record DisconnectClients(LinkId.ToNode link) implements Effect {}
 
+    /** Sends {@code SLAVEOF source CATCHUP}, which briefly delays the link's later commands. The reply is ignored. */
+    record CatchUp(LinkId.ToNode link, Address source) implements Effect {}
+
     /** Sends CONFIG REWRITE. */
     record RewriteConfig(LinkId.ToNode link) implements Effect {}
 

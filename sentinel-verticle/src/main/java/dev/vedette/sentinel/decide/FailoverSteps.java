@@ -172,6 +172,9 @@ final class FailoverSteps {
         if (master.quorum() != null) {
             return QuorumFailover.propose(t, master, chosen);
         }
+        for (Address source : CatchUpSources.of(master, chosen)) {
+            t.act(new Effect.CatchUp(master.linkTo(chosen.address()), source));
+        }
         t.slaveOf(master, chosen.address(), null);
         return master.with(chosen.with(Probing.askInfo(t, master, chosen.node())))
                 .with(master.failover().ordered(t.now()));

@@ -275,6 +275,7 @@ final class SimSentinel {
             case Effect.SlaveOf e -> atNode(e.link(), node -> node.slaveOf(e.master(), this));
             case Effect.DisconnectClients e -> atNode(e.link(), node -> node.disconnectClients(this));
             case Effect.RewriteConfig e -> atNode(e.link(), SimNode::rewriteConfig);
+            case Effect.CatchUp e -> {} // the simulated nodes reject it, as Redis does
             case Effect.HandOver e -> handOver(e);
             case Effect.Promote e -> world.say(name(), "proposes " + e.replica() + " for epoch " + e.epoch());
             case Effect.ScriptKill e ->

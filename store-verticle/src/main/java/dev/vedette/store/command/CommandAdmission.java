@@ -79,15 +79,26 @@ final class CommandAdmission {
     }
 
     /**
-     * Returns whether the command must wait for a migration to hand over its slot. This comes before {@link #admit}, because
-     * the slot is still held for a moment after the map has given it away.
+     * Returns whether the command must wait for this server's promotion, or for a migration to hand over its slot. This comes before
+     * {@link #admit}, which would redirect it: the slot is still held for a moment after the map has given it away.
      */
     boolean awaitsHandover(Session session, Command command, Args args, long anyFlags) {
+        if (clients.pauses.isPromoting() && session.kind == Session.Kind.NORMAL) {
+            return !detectsFailures(session, command);
+        }
         if (routing == null || !clients.heldSlots.isActive() || session.kind == Session.Kind.MASTER) {
             return false;
         }
         routing.refusal(session, command, args, anyFlags);
         return clients.heldSlots.postpones(session.slot);
+    }
+
+    private static boolean detectsFailures(Session session, Command command) {
+        return session.options.voter
+                || session.options.name.startsWith("sentinel-")
+                || command.has(CommandFlag.NO_AUTH)
+                || command.name().equals("ping")
+                || command.fullName().startsWith("control|");
     }
 
     /** Returns false after rejecting the command. See {@link CommandChecks#refusal} for the parameters. */

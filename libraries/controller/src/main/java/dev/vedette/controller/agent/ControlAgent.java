@@ -37,6 +37,7 @@ public final class ControlAgent {
     private final Platform platform;
     private final Store store;
     private final QuorumDriver driver;
+    private final PromotionGate promotionGate;
     private final Promises promises;
     private final Proposer proposer;
     private final Reporter reporter;
@@ -58,6 +59,7 @@ public final class ControlAgent {
         QuorumState initial = QuorumState.start(self, store.endpoint(host), stored.map(), stored.fence());
         driver = new QuorumDriver(platform, store, initial, this::mapAccepted, this::reportChanged);
         lineage = new LineageKeeper(store, initial, stored.lineage());
+        promotionGate = new PromotionGate(platform, store, driver);
         promises = new Promises(platform, store, driver, lineage, stored.founding());
         proposer = new Proposer(store, driver, promises);
         reporter = new Reporter(platform.clock(), store, driver, promises, proposer, lineage);
@@ -105,8 +107,7 @@ public final class ControlAgent {
         } else if (own == null && state().accepts(map)) {
             promises.putFirst(map, done);
         } else if (own == null || !state().isForeign(map)) {
-            store.betweenScripts(() -> driver.step(new QuorumEvent.MapReceived(map)));
-            done.accept(null);
+            promotionGate.deliver(map, () -> done.accept(null));
         } else if (isAdmittedBy(map)) {
             store.betweenScripts(() -> join(map));
             done.accept(null);
@@ -308,6 +309,22 @@ public final class ControlAgent {
 
     private boolean observeEpoch(boolean synced) {
         return driver.isStarted() && !isLone() && lineage.observe(state(), synced);
+    }
+
+    /**
+     * Returns the end of this node's stream for a replica that catches up, or null if the data is not from its shard. The previous history
+     * is left out unless a master of the shard wrote the current one: a node without a role may have run FLUSHALL under an ID of its own.
+     */
+    public Siblings.@Nullable Position position(String clusterId, String previousReplid, long forkOffset) {
+        ClusterMap map = map();
+        Shard shard = state().shard();
+        var epochs = lineage.stored().epochs();
+        if (map == null || shard == null || !map.clusterId().equals(clusterId) || epochs.isEmpty()) {
+            return null;
+        }
+        boolean fromMaster = epochs.stream().anyMatch(epoch -> epoch.replid().equals(store.replid()));
+        return new Siblings.Position(
+                shard.epoch(), store.replid(), store.offset(), previousReplid, fromMaster ? forkOffset : -1);
     }
 
     public LineageKeeper lineage() {

@@ -190,6 +190,17 @@ final class QuorumDriver {
         updateRefusal();
     }
 
+    /** Stops replicating, because a map that promotes this node is about to be applied. */
+    void preparePromotion() {
+        roleSwitch.preparePromotion(store.isSharded());
+    }
+
+    /** Resumes replicating if that map was not applied after all. */
+    void endPromotion() {
+        roleSwitch.endPromotion();
+        takeRole(map());
+    }
+
     boolean isWaitingMaster() {
         return map() != null && state.role() instanceof Role.Waiting && !replication.isReplica();
     }

@@ -20,6 +20,8 @@ final class RoleSwitch {
 
     private boolean mayLoseWrites = true;
 
+    private boolean promoting;
+
     RoleSwitch(Store.Replication replication) {
         this.replication = replication;
     }
@@ -39,7 +41,7 @@ final class RoleSwitch {
             case Role.Released _ -> lead();
             case Role.Waiting _ -> detach();
         }
-        if (wasReplica != replication.isReplica() && !map.sharded()) {
+        if (wasReplica != replication.isReplica() && !map.sharded() && !promoting) {
             replication.closeClients();
         }
     }
@@ -63,6 +65,19 @@ final class RoleSwitch {
                 && shard.phase() == Shard.Phase.ENFORCED
                 && (member || shard.inSyncCopyOf(nodeId) != null);
         mayLoseWrites = shard == null || !member || shard.mayHaveLostWrites();
+    }
+
+    /** Disconnects the replica's clients early, because those that connect from now on are looking for the master. */
+    void preparePromotion(boolean sharded) {
+        promoting = true;
+        detach();
+        if (!sharded) {
+            replication.closeClients();
+        }
+    }
+
+    void endPromotion() {
+        promoting = false;
     }
 
     private void lead() {

@@ -45,6 +45,8 @@ public interface Store {
         /** Takes the configured role after the load. */
         void begin(boolean connect);
 
+        Siblings siblings();
+
         void lead();
 
         /**

@@ -2,6 +2,7 @@ package dev.vedette.controller.simulation;
 
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.agent.CopyIdentity;
+import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.MapChange;
@@ -210,6 +211,11 @@ final class SimulatedReplication implements Store.Replication {
         detach();
         master = address;
         connectIn(1);
+    }
+
+    @Override
+    public Siblings siblings() {
+        return new SimulatedSiblings(store);
     }
 
     @Override

@@ -66,6 +66,7 @@ public final class ReplicationCommands {
     private final ReplicationOutbox outbox;
     private final AccessControl access;
     private final ControlAgent control;
+    private final CatchUpCommands catchUp;
 
     public ReplicationCommands(
             Instance instance,
@@ -74,7 +75,9 @@ public final class ReplicationCommands {
             PlannedFailover failover,
             ReplicationOutbox outbox,
             AccessControl access,
-            ControlAgent control) {
+            ControlAgent control,
+            CatchUpCommands catchUp) {
+        this.catchUp = catchUp;
         this.control = control;
         this.log = instance.log;
         this.config = instance.config;
@@ -177,6 +180,10 @@ public final class ReplicationCommands {
         }
         if (call.session().kind == Session.Kind.REPLICA) {
             call.fail("ERR Command is not valid when client is a replica.");
+            return;
+        }
+        if (call.args().is(2, "catchup")) {
+            catchUp.catchUp(call);
             return;
         }
         long port = call.integerArg(2, 0, 65535, "ERR Invalid master port");
@@ -356,6 +363,14 @@ public final class ReplicationCommands {
             call.fail("NOMASTERLINK Can't SYNC while not connected with my master");
             return;
         }
+        if (call.onReplica()
+                && dataset.control.managed
+                && replid.equals(dataset.replication.replid())
+                && offset > dataset.changes.offset() + 1) {
+            // The sender has received the map that promotes this server first. It can resume after the promotion.
+            call.fail("NOMASTERLINK Can't SYNC a replica that is ahead of this replica");
+            return;
+        }
         if (call.out().length() > 0 || session.connection().pendingOutputBytes() > 0) {
             call.fail("ERR SYNC and PSYNC are invalid with pending output");
             return;
@@ -420,6 +435,10 @@ public final class ReplicationCommands {
             tail(call);
             return;
         }
+        if (call.argc() == 3 && call.args().is(1, "position")) {
+            catchUp.position(call);
+            return;
+        }
         if ((call.argc() == 7 || (call.argc() == 9 && call.args().is(7, "start")))
                 && call.args().is(1, "quorum")) {
             identify(call);
@@ -466,7 +485,7 @@ public final class ReplicationCommands {
 
     /**
      * REPLCONF TAIL replid FROM offset: returns the replication stream after that offset to a master that lost its AOF
-     * tail.
+     * tail, or to a replica that is being promoted.
      */
     private void tail(Call call) {
         long offset = call.integerArg(4, 0, Long.MAX_VALUE - 1, "ERR value is out of range, must be positive");
@@ -483,6 +502,7 @@ public final class ReplicationCommands {
             call.waitFor(new TailWait());
             outbox.tell(new ToReplication.TailWanted(
                     call.session().id(), call.args().text(2), offset));
+            outbox.sendChanges(); // the request must not wait for the disk of a demoted master
         }
     }
 

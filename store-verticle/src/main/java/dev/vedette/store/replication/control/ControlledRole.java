@@ -1,6 +1,7 @@
 package dev.vedette.store.replication.control;
 
 import dev.vedette.controller.HostPort;
+import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.MasterAddress;
@@ -18,7 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes the server's role and links for the agent, and calls {@code changed} after each change of its master. */
 record ControlledRole(
-        Instance instance, Dataset dataset, ClientState clients, Dispatcher dispatcher, Roles roles, Runnable changed)
+        Instance instance,
+        Dataset dataset,
+        ClientState clients,
+        Dispatcher dispatcher,
+        Roles roles,
+        Siblings siblings,
+        Runnable changed)
         implements Store.Replication {
     @Override
     public boolean isReplica() {

@@ -5,6 +5,7 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.controller.Clock;
 import dev.vedette.controller.Platform;
 import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.controller.agent.Siblings;
 import dev.vedette.controller.agent.Store;
 import dev.vedette.file.Disk;
 import dev.vedette.file.LocalDisk;
@@ -65,6 +66,7 @@ public final class ControlledStore implements Store {
             ClientState clients,
             Dispatcher dispatcher,
             Roles roles,
+            Siblings siblings,
             ReplicationOutbox outbox,
             SnapshotEnvironment environment)
             throws FatalConfigException {
@@ -75,7 +77,8 @@ public final class ControlledStore implements Store {
         this.dispatcher = dispatcher;
         this.outbox = outbox;
         directive = new QuorumDirective(instance, roles);
-        role = new ControlledRole(instance, dataset, clients, dispatcher, roles, directive::rewriteConfigSoon);
+        role = new ControlledRole(
+                instance, dataset, clients, dispatcher, roles, siblings, directive::rewriteConfigSoon);
         commits = new Commits(instance, dataset, clients.commits, roles);
         Clock clock = new LoopClock(instance, environment.wallMillis());
         Disk disk = new LocalDisk(environment.workers(), environment.loop());
@@ -96,6 +99,7 @@ public final class ControlledStore implements Store {
         CountedReplicas replicas = new CountedReplicas(agent, clients.registry);
         directive.rewriteWith(rewrite);
         reports.listen(replicas);
+        reports.onLinked(agent::refresh);
         failover.delegate(replicas);
         outbox.onRejected(agent::streamRejected);
         agent.onMap(map -> failover.mapChanged());

@@ -39,6 +39,7 @@ public final class ReplicationReports {
     private final ProcessPauseGuard pauseGuard;
     private ReplicaListener listener = new ReplicaListener() {};
     private long toldSaved = -1;
+    private Runnable onLinked = () -> {};
 
     public ReplicationReports(
             System.Logger log,
@@ -69,7 +70,13 @@ public final class ReplicationReports {
     public void take(ToStore report) {
         ReplicationState state = dataset.replication;
         switch (report) {
-            case ToStore.MasterLink link -> roles.masterLink(link);
+            case ToStore.MasterLink link -> {
+                boolean wasUp = state.link == ToStore.LinkState.CONNECTED;
+                roles.masterLink(link);
+                if (!wasUp && state.link == ToStore.LinkState.CONNECTED && dataset.control.managed) {
+                    onLinked.run();
+                }
+            }
             case ToStore.ReplicaProgress progress -> progressed(progress);
             case ToStore.ReplicaGone gone -> {
                 state.replicas().remove(gone.clientId());
@@ -122,6 +129,11 @@ public final class ReplicationReports {
             case ToStore.SnapshotArrives arrives -> throw notAReport(arrives);
             case ToStore.LoadSnapshot request -> throw notAReport(request);
         }
+    }
+
+    /** Sets the action that runs when a link to the map's master comes up. */
+    public void onLinked(Runnable action) {
+        onLinked = action;
     }
 
     private static IllegalArgumentException notAReport(ToStore record) {

@@ -40,6 +40,7 @@ public final class Pauses {
     private long untilMillis;
 
     private boolean all;
+    private boolean promoting;
 
     Pauses(ServerClock clock, ClientRegistry clients) {
         this.clock = clock;
@@ -56,6 +57,18 @@ public final class Pauses {
      */
     public boolean postpones(boolean mayReplicate) {
         return untilMillis != 0 && (all || mayReplicate);
+    }
+
+    /** Returns whether this replica is catching up for its promotion. Commands then wait instead of being refused or redirected. */
+    public boolean isPromoting() {
+        return promoting;
+    }
+
+    public void setPromoting(boolean value) {
+        promoting = value;
+        if (!value) {
+            resumeClients();
+        }
     }
 
     /** Returns whether this is the only reason for the current pause. */
