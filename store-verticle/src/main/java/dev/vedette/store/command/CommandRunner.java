@@ -272,6 +272,7 @@ public final class CommandRunner {
         long sequence = dataset.changes.sequence();
         session.seenSequence = sequence;
         session.changedSequence = sequence;
+        session.traffic.hasWritten |= isWrite;
         if (isWrite && sequence != sequenceBefore && dataset.appendOnly.progress.isOn()) {
             session.connection().replyAwaitsDisk(sequence);
         }

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>A connection is <em>suspect</em> if it was opened while a sentinel may have named this server. It is closed at its first
  * write. Suspect readers and subscribers are closed whenever a sentinel has caught up. A sentinel that this server has never
- * seen may lag too, so any other connection is closed if it keeps writing. A client that has sent READONLY is exempt.
+ * seen may lag too, so any other connection is closed if it keeps writing. A client that follows REDIRECT is exempt.
  */
 final class StrandedClients implements ClientWatch {
 
@@ -153,7 +153,7 @@ final class StrandedClients implements ClientWatch {
     }
 
     private boolean mayExpectMaster(Session client) {
-        return dataset.replication.isReplica() && !client.options.readsFromReplica && !client.options.followsRedirects;
+        return dataset.replication.isReplica() && !client.options.followsRedirects;
     }
 
     @Override

@@ -1,9 +1,12 @@
 package dev.vedette.store.state.session;
 
-/** A client's traffic: its totals for CLIENT LIST, and the facts that decide whether a failover disconnects it. */
+/** A client's traffic: its totals for CLIENT LIST, and the facts that a failover or a shutdown needs. */
 public final class ClientTotals {
     public long receivedBytes;
     public long commands;
+
+    /** Whether the client has run a command that may write. */
+    public boolean hasWritten;
 
     /** Whether the last command that a pause postponed may write to the dataset. */
     public boolean postponedWrite;

@@ -1,0 +1,121 @@
+package dev.vedette.system.jobs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Node;
+import dev.vedette.testkit.TestClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Job queues with default settings survive planned failovers and a rolling restart. The long round adds Celery, which has no
+ * cluster client, more failovers, and a cluster without a write quorum.
+ */
+@Isolated
+class JobQueuesIT {
+
+    private static final boolean LONG = Boolean.getBoolean("vedette.jobs.long");
+
+    private static final Pattern QUEUE_COMMAND = Pattern.compile(" cmd=(lpush|brpop|bzpopmin|eval|evalsha|p?subscribe) ");
+
+    private final List<JobQueue> queues = new ArrayList<>();
+
+    static Stream<Deployment.Mode> modes() {
+        String names = System.getProperty("vedette.jobs.modes", "CLASSIC,QUORUM,CLUSTER" + (LONG ? ",CLUSTER_WITHOUT_QUORUM" : ""));
+        return Stream.of(names.split(",")).map(Deployment.Mode::valueOf);
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void noJobIsLostAndNoClientStaysBehind(Deployment.Mode mode, @TempDir Path directory) throws Exception {
+        try (Deployment deployment = new Deployment(mode, directory)) {
+            deployment.start();
+            deployment.awaitHealthy();
+            queues.add(LettuceQueue.start(deployment));
+            queues.add(ScriptQueue.bullMq(deployment));
+            if (LONG && !deployment.isCluster()) {
+                queues.add(ScriptQueue.celery(deployment));
+            }
+            awaitWork(deployment);
+            failOver(deployment);
+            restartAll(deployment);
+            for (JobQueue queue : queues) {
+                checkJobs(queue);
+            }
+        } finally {
+            queues.forEach(JobQueue::close);
+        }
+    }
+
+    private void failOver(Deployment deployment) throws IOException {
+        for (int i = 0; i < (LONG ? 5 : 2); i++) {
+            deployment.failOver();
+            awaitWork(deployment);
+        }
+        if (!deployment.isCluster()) {
+            // The clients query this sentinel first, and it replies before it has caught up.
+            Node lagging = deployment.sentinels.getFirst();
+            lagging.signal("STOP");
+            deployment.failOver();
+            lagging.signal("CONT");
+            awaitWork(deployment);
+        }
+    }
+
+    private void restartAll(Deployment deployment) throws IOException {
+        Node master = deployment.master();
+        for (Node node : Stream.concat(deployment.sentinels.stream(), deployment.replicas().stream()).toList()) {
+            deployment.restart(node);
+            awaitWork(deployment);
+        }
+        deployment.failOver();
+        awaitWork(deployment);
+        deployment.restart(master);
+        awaitWork(deployment);
+    }
+
+    private void awaitWork(Deployment deployment) throws IOException {
+        deployment.awaitHealthy();
+        for (JobQueue queue : queues) {
+            int added = queue.progress().added().size();
+            Eventually.match(queue + " processes new jobs", () -> queue.progress().done().size(), done -> done > added + 5);
+        }
+        for (Node replica : deployment.replicas()) {
+            Eventually.equal("the applications on " + replica, List.of(), () -> TestClient.text(replica.port(), "CLIENT", "LIST")
+                    .lines()
+                    .filter(QUEUE_COMMAND.asPredicate())
+                    .filter(line -> !line.contains(" name=sentinel-") && !line.contains(" flags=M"))
+                    // Cluster clients keep an idle connection to every node.
+                    .filter(line -> !deployment.isCluster() || line.contains(" idle=0 ") || line.contains(" flags=b"))
+                    .toList());
+        }
+    }
+
+    private static void checkJobs(JobQueue queue) throws IOException {
+        queue.stopAdding();
+        Eventually.holds(queue + " has processed every job", () -> {
+            JobQueue.Progress progress = queue.progress();
+            assertTrue(progress.stopped());
+            Set<String> missing = new HashSet<>(progress.added());
+            progress.done().forEach(missing::remove);
+            assertEquals(Set.of(), missing);
+        });
+        // BullMQ and Celery may deliver a job again after a reconnection.
+        if (queue instanceof LettuceQueue) {
+            List<String> done = queue.progress().done();
+            assertEquals(Set.copyOf(done).size(), done.size(), "a command ran twice");
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.vedette.system.jobs;
+
+import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.NpmProject;
+import dev.vedette.testkit.Program;
+import dev.vedette.testkit.RunningProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A job queue in another process. Its arguments are {@code cluster} or {@code sentinel}, a stop file, and the ports to connect
+ * to. It prints {@code added N} and {@code done N} for each job, and {@code stopped} once it has seen the stop file.
+ */
+record ScriptQueue(String name, RunningProgram process, Path stopFile) implements JobQueue {
+
+    static JobQueue bullMq(Deployment deployment) throws Exception {
+        return start("BullMQ", "node", NpmProject.install("bullmq", "jobs.js"), deployment);
+    }
+
+    /** Needs Debian's python3-celery and python3-redis. */
+    static JobQueue celery(Deployment deployment) throws IOException {
+        return start("Celery", "/usr/bin/python3", Checkout.file("system-tests/src/test/celery/jobs.py"), deployment);
+    }
+
+    private static JobQueue start(String name, String interpreter, Path script, Deployment deployment) throws IOException {
+        Path home = Files.createDirectory(deployment.directory.resolve(name));
+        Path stopFile = home.resolve("stop");
+        Program program = Program.of(
+                interpreter, script, deployment.isCluster() ? "cluster" : "sentinel", stopFile, deployment.seedPorts());
+        return new ScriptQueue(name, program.start(home.resolve("out"), home.resolve("err")), stopFile);
+    }
+
+    @Override
+    public Progress progress() throws IOException {
+        if (!process.isAlive() || process.err().contains("UNBLOCKED") || process.err().contains("READONLY")) {
+            throw new Eventually.Hopeless(name + " has failed: " + process.err());
+        }
+        List<String> lines = process.out().lines().toList();
+        return new Progress(lines.contains("stopped"), jobs(lines, "added "), jobs(lines, "done "));
+    }
+
+    private static List<String> jobs(List<String> lines, String prefix) {
+        return lines.stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .toList();
+    }
+
+    @Override
+    public void stopAdding() throws IOException {
+        Files.createFile(stopFile);
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}
