@@ -30,6 +30,8 @@ public final class Dispatcher {
         void written(Session session, Command command, Args args);
     }
 
+    private static final long LINGER_MILLIS = 10_000;
+
     private final Instance instance;
     private final Dataset dataset;
     private final ClientState clients;
@@ -245,6 +247,12 @@ public final class Dispatcher {
         session.closing = true;
         forget(session);
         session.connection().closeAfterFlush();
+    }
+
+    /** Like {@link #closeAfterReply}, but gives up on a client that does not read its replies. */
+    public void closeGracefully(Session session) {
+        closeAfterReply(session);
+        instance.clock.after(LINGER_MILLIS, session.connection()::closeNow);
     }
 
     /** Disconnects another client immediately, discarding its pending input and output. */

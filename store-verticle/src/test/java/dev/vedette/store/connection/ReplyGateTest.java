@@ -74,6 +74,29 @@ class ReplyGateTest {
     }
 
     @Test
+    void aSentinelDisconnectsAClientOnlyAfterItsHeldReplies() {
+        server.disk.start();
+        client.send("SET k v");
+        other.send("CLIENT SETNAME sentinel-0123abcd-cmd", "CLIENT KILL TYPE normal");
+        client.send("SET k w");
+        server.syncAll();
+        assertEquals(List.of("+OK"), received);
+        assertFalse(client.channel.isOpen());
+    }
+
+    @Test
+    void aCommittedReplyThatWaitsForTheDiskSurvivesADemotion() {
+        server.disk.start();
+        store.clients.commits.enable();
+        client.send("SET k v");
+        store.clients.commits.close(1, 2, 0);
+        store.clients.commits.commit(2);
+        store.clients.commits.disable(true);
+        server.syncAll();
+        assertEquals(List.of("+OK"), received);
+    }
+
+    @Test
     void aDemotionLaterInThePipelineDiscardsAReplyThatWaitsForAnOffset() {
         store.dataset.gate.addReader(position -> Verdict.PASS);
         client.send("SET k v", "REPLICAOF 127.0.0.1 1");

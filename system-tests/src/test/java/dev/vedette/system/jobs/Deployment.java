@@ -63,11 +63,14 @@ final class Deployment implements AutoCloseable {
         }
         servers.forEach(Node::awaitServing);
         if (isCluster()) {
-            List<String> addresses = seedPorts().stream().map(port -> "127.0.0.1:" + port).toList();
-            Program.bin("vedette", "cluster", "create", "--replicas", 2, addresses).output();
+            List<String> addresses =
+                    seedPorts().stream().map(port -> "127.0.0.1:" + port).toList();
+            Program.bin("vedette", "cluster", "create", "--replicas", 2, addresses)
+                    .output();
         } else {
             servers.getFirst().awaitInfo("replication", "connected_slaves", "2");
-            String monitor = "sentinel monitor " + MASTER + " 127.0.0.1 " + servers.getFirst().port() + " 2";
+            String monitor = "sentinel monitor " + MASTER + " 127.0.0.1 "
+                    + servers.getFirst().port() + " 2";
             for (int i = 0; i < 3; i++) {
                 sentinels.add(startProcess(Node.Kind.SENTINEL, directory.resolve("sentinel" + i), List.of(monitor)));
             }
@@ -101,7 +104,9 @@ final class Deployment implements AutoCloseable {
         return Eventually.match(
                         "one master",
                         () -> servers.stream()
-                                .filter(server -> "master".equals(TestClient.info(server.port(), "replication").get("role")))
+                                .filter(server -> "master"
+                                        .equals(TestClient.info(server.port(), "replication")
+                                                .get("role")))
                                 .toList(),
                         masters -> masters.size() == 1)
                 .getFirst();
@@ -118,7 +123,8 @@ final class Deployment implements AutoCloseable {
             for (Node replica : replicas()) {
                 assertEquals("" + master.port(), replica.info("replication", "master_port"));
                 assertEquals("up", replica.info("replication", "master_link_status"));
-                assertTrue(isCluster() || Files.readString(replica.file("node.conf")).contains(" " + master.port()));
+                assertTrue(isCluster()
+                        || Files.readString(replica.file("node.conf")).contains(" " + master.port()));
             }
             if (hasWriteQuorum()) {
                 assertEquals("3", master.info("replication", "quorum_in_sync_count"));
@@ -142,7 +148,10 @@ final class Deployment implements AutoCloseable {
         assertEquals("2", seen.get("num-slaves"));
         assertEquals("2", seen.get("num-other-sentinels"));
         if (hasWriteQuorum()) {
-            assertEquals("3", TestClient.fields(port, "SENTINEL", "QUORUM", "STATUS", MASTER).get("voters-reachable"));
+            assertEquals(
+                    "3",
+                    TestClient.fields(port, "SENTINEL", "QUORUM", "STATUS", MASTER)
+                            .get("voters-reachable"));
         }
     }
 
@@ -154,7 +163,9 @@ final class Deployment implements AutoCloseable {
             try (TestClient lagging = replicas.getLast().connect();
                     TestClient operator = (isCluster() ? replicas.getFirst() : sentinels.getLast()).connect()) {
                 lagging.send("DEBUG", "SLEEP", "0.3");
-                var reply = isCluster() ? operator.call("CLUSTER", "FAILOVER") : operator.call("SENTINEL", "FAILOVER", MASTER);
+                var reply = isCluster()
+                        ? operator.call("CLUSTER", "FAILOVER")
+                        : operator.call("SENTINEL", "FAILOVER", MASTER);
                 lagging.read();
                 assertFalse(reply.isError() && old.equals(master()), reply::toString);
             }

@@ -28,12 +28,14 @@ class JobQueuesIT {
 
     private static final boolean LONG = Boolean.getBoolean("vedette.jobs.long");
 
-    private static final Pattern QUEUE_COMMAND = Pattern.compile(" cmd=(lpush|brpop|bzpopmin|eval|evalsha|p?subscribe) ");
+    private static final Pattern QUEUE_COMMAND =
+            Pattern.compile(" cmd=(lpush|brpop|bzpopmin|eval|evalsha|p?subscribe) ");
 
     private final List<JobQueue> queues = new ArrayList<>();
 
     static Stream<Deployment.Mode> modes() {
-        String names = System.getProperty("vedette.jobs.modes", "CLASSIC,QUORUM,CLUSTER" + (LONG ? ",CLUSTER_WITHOUT_QUORUM" : ""));
+        String names = System.getProperty(
+                "vedette.jobs.modes", "CLASSIC,QUORUM,CLUSTER" + (LONG ? ",CLUSTER_WITHOUT_QUORUM" : ""));
         return Stream.of(names.split(",")).map(Deployment.Mode::valueOf);
     }
 
@@ -76,7 +78,8 @@ class JobQueuesIT {
 
     private void restartAll(Deployment deployment) throws IOException {
         Node master = deployment.master();
-        for (Node node : Stream.concat(deployment.sentinels.stream(), deployment.replicas().stream()).toList()) {
+        for (Node node : Stream.concat(deployment.sentinels.stream(), deployment.replicas().stream())
+                .toList()) {
             deployment.restart(node);
             awaitWork(deployment);
         }
@@ -90,16 +93,21 @@ class JobQueuesIT {
         deployment.awaitHealthy();
         for (JobQueue queue : queues) {
             int added = queue.progress().added().size();
-            Eventually.match(queue + " processes new jobs", () -> queue.progress().done().size(), done -> done > added + 5);
+            Eventually.match(
+                    queue + " processes new jobs", () -> queue.progress().done().size(), done -> done > added + 5);
         }
         for (Node replica : deployment.replicas()) {
-            Eventually.equal("the applications on " + replica, List.of(), () -> TestClient.text(replica.port(), "CLIENT", "LIST")
-                    .lines()
-                    .filter(QUEUE_COMMAND.asPredicate())
-                    .filter(line -> !line.contains(" name=sentinel-") && !line.contains(" flags=M"))
-                    // Cluster clients keep an idle connection to every node.
-                    .filter(line -> !deployment.isCluster() || line.contains(" idle=0 ") || line.contains(" flags=b"))
-                    .toList());
+            Eventually.equal(
+                    "the applications on " + replica,
+                    List.of(),
+                    () -> TestClient.text(replica.port(), "CLIENT", "LIST")
+                            .lines()
+                            .filter(QUEUE_COMMAND.asPredicate())
+                            .filter(line -> !line.contains(" name=sentinel-") && !line.contains(" flags=M"))
+                            // Cluster clients keep an idle connection to every node.
+                            .filter(line ->
+                                    !deployment.isCluster() || line.contains(" idle=0 ") || line.contains(" flags=b"))
+                            .toList());
         }
     }
 

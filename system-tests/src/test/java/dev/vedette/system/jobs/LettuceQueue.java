@@ -1,7 +1,5 @@
 package dev.vedette.system.jobs;
 
-import java.util.logging.Logger;
-import java.util.logging.Level;
 import dev.vedette.testkit.Eventually;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.KeyValue;
@@ -18,6 +16,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -84,7 +84,8 @@ final class LettuceQueue implements JobQueue {
     @Override
     public Progress progress() {
         boolean stopped = producers.stream().allMatch(Future::isDone);
-        for (Future<?> task : Stream.concat(producers.stream(), workers.stream()).toList()) {
+        for (Future<?> task :
+                Stream.concat(producers.stream(), workers.stream()).toList()) {
             if (task.state() == Future.State.FAILED) {
                 throw new Eventually.Hopeless("Lettuce has failed: " + task.exceptionNow());
             }

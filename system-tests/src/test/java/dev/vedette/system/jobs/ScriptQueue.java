@@ -25,7 +25,8 @@ record ScriptQueue(String name, RunningProgram process, Path stopFile) implement
         return start("Celery", "/usr/bin/python3", Checkout.file("system-tests/src/test/celery/jobs.py"), deployment);
     }
 
-    private static JobQueue start(String name, String interpreter, Path script, Deployment deployment) throws IOException {
+    private static JobQueue start(String name, String interpreter, Path script, Deployment deployment)
+            throws IOException {
         Path home = Files.createDirectory(deployment.directory.resolve(name));
         Path stopFile = home.resolve("stop");
         Program program = Program.of(
@@ -35,7 +36,9 @@ record ScriptQueue(String name, RunningProgram process, Path stopFile) implement
 
     @Override
     public Progress progress() throws IOException {
-        if (!process.isAlive() || process.err().contains("UNBLOCKED") || process.err().contains("READONLY")) {
+        if (!process.isAlive()
+                || process.err().contains("UNBLOCKED")
+                || process.err().contains("READONLY")) {
             throw new Eventually.Hopeless(name + " has failed: " + process.err());
         }
         List<String> lines = process.out().lines().toList();

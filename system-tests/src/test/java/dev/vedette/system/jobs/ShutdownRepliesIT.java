@@ -26,7 +26,9 @@ class ShutdownRepliesIT {
             Eventually.equal("the job is popped", "none", () -> producer.text("TYPE", "jobs"));
             server.signal("TERM");
             server.awaitLog("Waiting for unsent replies");
-            assertEquals(job.length(), String.valueOf(worker.read().elements().getLast().text()).length());
+            assertEquals(
+                    job.length(),
+                    String.valueOf(worker.read().elements().getLast().text()).length());
             assertEquals(0, server.awaitExit());
         }
     }

@@ -15,6 +15,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.family.acl.Users;
+import dev.vedette.store.replication.role.Applications;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Pauses;
@@ -286,7 +287,13 @@ public final class ClientCommands {
         int killed = matches.size();
         boolean killsSelf = matches.contains(call.session());
         for (Session session : matches) {
-            if (session != call.session()) {
+            if (session == call.session()) {
+                continue;
+            }
+            if (session.kind == Session.Kind.NORMAL && Applications.isSentinel(call.session())) {
+                // A planned failover must deliver the replies of the commands that have run.
+                call.dispatcher().closeGracefully(session);
+            } else {
                 call.dispatcher().close(session);
             }
         }

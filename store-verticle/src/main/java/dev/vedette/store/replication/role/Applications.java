@@ -15,9 +15,6 @@ public record Applications(ClientRegistry registry, Dispatcher dispatcher, Serve
 
     private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\p{XDigit}{8}-(cmd|pubsub)");
 
-    /** How long a disconnected client may take to read its last replies. */
-    private static final long LINGER_MILLIS = 10_000;
-
     public static boolean isSentinel(Session client) {
         return SENTINEL_NAME.matcher(client.options.name).matches();
     }
@@ -38,8 +35,7 @@ public record Applications(ClientRegistry registry, Dispatcher dispatcher, Serve
         if (client.waiting instanceof AckWait wait) {
             wait.timedOut(client); // repeated on a new connection, it would not cover this one's writes
         }
-        dispatcher.closeAfterReply(client);
-        clock.after(LINGER_MILLIS, client.connection()::closeNow);
+        dispatcher.closeGracefully(client);
     }
 
     /**

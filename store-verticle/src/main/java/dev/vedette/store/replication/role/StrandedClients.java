@@ -83,10 +83,7 @@ final class StrandedClients implements ClientWatch {
             applications.disconnect(client -> client.postponed && client.slot < 0 && client.traffic.postponedWrite);
             return;
         }
-        // Sentinel's CLIENT KILL, which may follow, would discard unsent replies.
-        applications.disconnect(client -> client.connection().pendingOutputBytes() > 0
-                || client.replies().length() > 0 && !client.lastCommand.equals("failover")
-                || !client.options.followsRedirects && waitsForMaster(client));
+        applications.disconnect(client -> !client.options.followsRedirects && waitsForMaster(client));
         sentinels.demoted(host + ":" + port);
         sentinelCaughtUp();
         if (sentinels.anyLags()) {

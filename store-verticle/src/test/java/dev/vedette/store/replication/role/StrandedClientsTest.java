@@ -153,7 +153,8 @@ class StrandedClientsTest {
         server.advance(HOUR);
         List<MemoryClient> stranded =
                 List.of(client("GET k"), client("SUBSCRIBE c"), client("XREAD BLOCK 0 STREAMS s $"));
-        List<MemoryClient> deliberate = List.of(client("INFO"), client("CLIENT CAPA redirect", "READONLY", "GET k", "SET k v"));
+        List<MemoryClient> deliberate =
+                List.of(client("INFO"), client("CLIENT CAPA redirect", "READONLY", "GET k", "SET k v"));
         server.advance(HOUR);
         assertTrue(stranded.stream().noneMatch(MemoryClient::isClosed));
         hello(2, NEW);
