@@ -85,6 +85,7 @@ public final class ReplicationVerticle extends VerticleBase {
             case ToReplication.Follow follow -> {
                 if (follow.term() >= term) {
                     term = follow.term();
+                    history.setQuorumMember(follow.fenced());
                     primary.role(true);
                     follower.follow(follow);
                 }

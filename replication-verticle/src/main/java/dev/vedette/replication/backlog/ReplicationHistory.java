@@ -28,6 +28,7 @@ public final class ReplicationHistory {
     private long savedOffset = -1;
     private boolean everOpen;
     private boolean fsyncRequired;
+    private boolean quorumMember;
     private @Nullable Backlog backlog;
 
     public ReplicationHistory(long backlogSizeBytes) {
@@ -198,6 +199,15 @@ public final class ReplicationHistory {
 
     public boolean isFsyncRequired() {
         return fsyncRequired;
+    }
+
+    public void setQuorumMember(boolean member) {
+        quorumMember = member;
+    }
+
+    /** Returns whether this node last followed a master that had a write quorum. */
+    public boolean isQuorumMember() {
+        return quorumMember;
     }
 
     /** Returns the offset for REPLCONF ACK. */

@@ -10,6 +10,9 @@ import dev.vedette.wire.bus.ReplicationConfig;
 /** Decides how much of the stream the backlog retains, and reports its memory use to the store. */
 final class BacklogKeeper {
 
+    /** For how many seconds a promoted replica keeps the recent stream for the other replicas. */
+    private static final int RECONNECT_TICKS = 5;
+
     private final NodeServices node;
     private final Replicas replicas;
     private final DepartedReplicas departed = new DepartedReplicas();
@@ -18,6 +21,7 @@ final class BacklogKeeper {
 
     private ReplicationConfig config;
     private boolean following;
+    private int ticksSincePromotion;
     /** The position to retain for a requested snapshot, whose snapshot point will be here or later; -1 if unused. */
     private long pinned = -1;
 
@@ -41,6 +45,7 @@ final class BacklogKeeper {
     /** Sets whether this node is itself a replica. */
     void role(boolean nowFollowing) {
         following = nowFollowing;
+        ticksSincePromotion = 0;
     }
 
     /** Retains the stream from this position onwards until {@link #unpin}. */
@@ -111,6 +116,10 @@ final class BacklogKeeper {
             // them.
             wanted = Math.min(wanted, recentEnds[0]);
         }
+        if (node.history().isQuorumMember() && ticksSincePromotion < RECONNECT_TICKS) {
+            // After a failover, another node may lack the last writes, and its full sync would block all commits.
+            wanted = Math.min(wanted, recentEnds[0]);
+        }
         return Math.max(wanted, end - config.backlogMaxBytes());
     }
 
@@ -121,6 +130,9 @@ final class BacklogKeeper {
      * @param mayFree false if a full sync is about to need the backlog
      */
     void tick(boolean mayFree) {
+        if (!following && ticksSincePromotion < RECONNECT_TICKS) {
+            ticksSincePromotion++;
+        }
         int last = recentEnds.length - 1;
         if (recentEnds[last] != node.history().offset()) {
             System.arraycopy(recentEnds, 1, recentEnds, 0, last);

@@ -81,7 +81,8 @@ class PartialResyncAfterFailoverIT {
         send(third, "CONFIG SET replica-priority 0");
         deployment.partitions().separate(first.port(), second.port());
         try (TestClient writer = connect(first)) {
-            writer.send("INCR", "counter");
+            // With a write quorum, the gap may exceed repl-backlog-size.
+            writer.send("MSET", "counter", "1", "{counter}padding", "x".repeat(mode.quorum ? 1_500_000 : 100));
             awaitCounter("1", third);
             awaitCounter("0", second);
             deployment.kill(List.of(first));

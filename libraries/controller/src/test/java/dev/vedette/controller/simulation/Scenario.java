@@ -29,6 +29,7 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
         running("two of five voters have fast disks", GROUP_OF_FIVE, TwoOfFive::fastDisksSuspendNoVoter),
         running("planned failovers", _ -> true, PlannedFailovers::run),
         running("one replica is slow", SPARE_COPY, Slowness::oneReplica),
+        running("the preferred replica lags", SPARE_COPY, LaggingSuccessor::run),
     };
 
     /** Returns a scenario that starts with a healthy deployment under load. */
