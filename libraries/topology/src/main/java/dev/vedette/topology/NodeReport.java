@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param autoRecover the node's {@code write-quorum-auto-recover}
  * @param claimedCopies the ids that its data had before a crash; the data is complete unless its volume was rolled back
  * @param lineage null from a version that does not record it
+ * @param fitness null from a version that does not report it
  */
 public record NodeReport(
         long sequence,
@@ -51,7 +52,8 @@ public record NodeReport(
         boolean diskFailing,
         boolean autoRecover,
         @Nullable List<String> claimedCopies,
-        @Nullable Lineage lineage) {
+        @Nullable Lineage lineage,
+        @Nullable Fitness fitness) {
 
     public NodeReport {
         proposals = List.copyOf(proposals);
@@ -69,5 +71,19 @@ public record NodeReport(
     /** Returns how a shard would name this node as its master. */
     public Leader asLeader() {
         return new Leader(nodeId, startId, copyId);
+    }
+
+    /** Returns why the node could not serve writes now as a master, or null. */
+    public @Nullable Impairment impairment() {
+        return fitness != null ? fitness.impairment() : diskFailing ? Impairment.DISK : null;
+    }
+
+    /** Returns true if the node has this impairment, has recently had it, or is close to it. An older version reports only its disk. */
+    public boolean risks(Impairment risk) {
+        return fitness != null ? fitness.risks().contains(risk) : diskFailing || risk != Impairment.DISK;
+    }
+
+    public boolean isQuorumMember() {
+        return fitness == null || fitness.member();
     }
 }

@@ -196,6 +196,9 @@ final class Handshake {
         if (!me.startId().isEmpty()) {
             words.addAll(List.of("start", me.startId()));
         }
+        if (!me.member()) {
+            words.addAll(List.of("member", "no"));
+        }
         return command(words.toArray(String[]::new));
     }
 

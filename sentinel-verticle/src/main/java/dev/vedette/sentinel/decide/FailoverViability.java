@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *       MISCONF, a successful snapshot on the master or the replica ends the wait.
  * </ul>
  *
- * <p>These rules do not apply to a master that does not reply at all, or to SENTINEL FAILOVER.
+ * <p>These rules do not apply to a master that does not reply at all, or to SENTINEL FAILOVER. In quorum mode, the controller judges the disks.
  */
 final class FailoverViability {
 
@@ -51,6 +51,9 @@ final class FailoverViability {
         Pong pingError = master.node().health().down() ? master.node().link().pingError() : null;
         if (pingError == null || master.failover().forced()) {
             return null;
+        }
+        if (pingError == Pong.MISCONF && view != null && view.fitnessKnown()) {
+            return view.fault() == null ? "is not known to do better" : null;
         }
         if (pingError == Pong.MISCONF && node.persistence().failing()) {
             return "cannot save either";

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param listed the nodes in the map, which take their role from it
  * @param promotable the replicas that the controller would promote, best first
  * @param fault why the master counts as down even if it replies to PING, or null
+ * @param fitnessKnown true if the master reports its fitness, so that {@code fault} covers its disk
  */
 public record QuorumView(
         boolean leading,
@@ -24,10 +25,12 @@ public record QuorumView(
         long epoch,
         List<Address> listed,
         List<Address> promotable,
-        @Nullable String fault) {
+        @Nullable String fault,
+        boolean fitnessKnown) {
 
     /** The view of a sentinel that knows of a group but has no map yet. */
-    public static final QuorumView NO_MAP = new QuorumView(false, false, null, null, 0, List.of(), List.of(), null);
+    public static final QuorumView NO_MAP =
+            new QuorumView(false, false, null, null, 0, List.of(), List.of(), null, false);
 
     public QuorumView {
         listed = List.copyOf(listed);

@@ -111,7 +111,8 @@ final class InfoReader implements InfoFields.Visitor {
             case "loading" -> loading = number(value) != 0;
             case "async_loading" -> asyncLoading = number(value) != 0;
             case "rdb_last_bgsave_status" -> saveFailed = value.equals("err");
-            case "aof_last_write_status" -> appendFailed = value.equals("err");
+            case "aof_last_write_status" -> appendFailed |= value.equals("err");
+            case "aof_write_overdue" -> appendFailed |= number(value) != 0;
             case "rdb_last_save_time" -> lastSave = number(value);
             case "aof_enabled" -> appendOnly = number(value) != 0;
             case "rdb_last_load_keys_loaded" -> loadedKeys = number(value);

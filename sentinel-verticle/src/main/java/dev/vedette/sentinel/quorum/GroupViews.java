@@ -184,7 +184,15 @@ final class GroupViews {
         String leaderId = leading ? environment.state().get().myId() : peer == null ? null : peer.runId();
         long epoch = rules.shard().epoch();
         return new QuorumView(
-                leading, controller.hasMajority(), leaderId, leader, epoch, List.copyOf(listed), promotable, fault);
+                leading,
+                controller.hasMajority(),
+                leaderId,
+                leader,
+                epoch,
+                List.copyOf(listed),
+                promotable,
+                fault,
+                report != null && report.fitness() != null);
     }
 
     /** Keeps the configured address while it reaches the map's master, even if that node announces another one. */

@@ -55,7 +55,7 @@ class QuorumFailoverTest {
     }
 
     private QuorumView map(boolean leading, Address master, long epoch, List<Address> listed, @Nullable String fault) {
-        return new QuorumView(leading, true, peer, master, epoch, listed, List.of(Q), fault);
+        return new QuorumView(leading, true, peer, master, epoch, listed, List.of(Q), fault, true);
     }
 
     private void masterFails(QuorumView view) {
@@ -142,7 +142,7 @@ class QuorumFailoverTest {
 
     @Test
     void withoutAnInSyncReplicaNothingIsPromoted() {
-        masterFails(new QuorumView(true, true, peer, M, 1, ALL, List.of(), "cannot commit writes"));
+        masterFails(new QuorumView(true, true, peer, M, 1, ALL, List.of(), "cannot commit writes", true));
         assertEquals(1, reports("-failover-abort-no-good-slave"));
         assertEquals(List.of(), effects(Effect.Promote.class));
     }

@@ -101,6 +101,10 @@ public final class CommandChecks {
             if (diskError != null) {
                 return diskError;
             }
+            // Sentinel judges a master by PING. Other clients are not affected, and the voters read the node's report.
+            if (!write && dataset.appendOnly.progress.isLate() && !dataset.control.managed && session.isSentinel()) {
+                return "MISCONF Writes to the AOF file are overdue. Check whether the disk is hung.";
+            }
         }
         if (write && lacksReplicas()) {
             return Errors.NOREPLICAS;

@@ -66,6 +66,9 @@ class ServerConfigTest {
         assertEquals("yes", actual.remove("replica-keep-replaced-data"));
         assertEquals("off", actual.remove("write-quorum"));
         assertEquals("5000", actual.remove("write-quorum-timeout"));
+        assertEquals("500", actual.remove("write-quorum-replica-timeout"));
+        assertEquals("10", actual.remove("write-quorum-slow-replica-lag"));
+        assertEquals("yes", actual.remove("write-quorum-member"));
         assertEquals("no", actual.remove("write-quorum-auto-recover"));
         assertEquals("500", actual.remove("voter-election-timeout"));
         assertEquals("linearizable", actual.remove("write-quorum-reads"));

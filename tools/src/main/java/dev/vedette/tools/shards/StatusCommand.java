@@ -77,6 +77,10 @@ final class StatusCommand extends ClusterTool {
         if (margin.lacksSpareCopy()) {
             (margin.isUnattainable() && !master.slots().isEmpty() ? problems : warnings).add(margin.describe());
         }
+        String advice = info.text("quorum_advice");
+        if (!advice.isEmpty() && !margin.isUnattainable()) {
+            (info.text("quorum_status").equals("degraded") ? problems : warnings).add(master.address() + ": " + advice);
+        }
     }
 
     private static String parenthesized(SlotSet slots) {

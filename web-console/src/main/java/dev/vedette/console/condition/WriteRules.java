@@ -95,6 +95,8 @@ final class WriteRules {
                     quorum.advice(master.isClusterNode()));
         } else if (quorum.status().equals("activating")) {
             add(Severity.WARN, "quorum-activating");
+        } else if (!info.text("quorum_advice").isEmpty()) {
+            add(Severity.WARN, "quorum-degraded", "advice", Message.verbatim(info.text("quorum_advice")));
         }
     }
 

@@ -77,7 +77,8 @@ final class CopyKeeper {
     }
 
     CopyIdentity identity(String clusterId, long epoch, String nodeId) {
-        return new CopyIdentity(clusterId, epoch, nodeId, copyId, nextCopyId, succession ? startId : "");
+        return new CopyIdentity(
+                clusterId, epoch, nodeId, copyId, nextCopyId, succession ? startId : "", store.isQuorumMember());
     }
 
     /** Returns the ids that the data had before crashes, while the in-sync set may still list one, or else null. */

@@ -17,6 +17,7 @@ public final class CountedLinks {
     private final QuorumDriver driver;
     private final Store store;
     private final Map<Long, Copy> copies = new HashMap<>();
+    private final Map<Long, Copy> nonMembers = new HashMap<>();
 
     CountedLinks(QuorumDriver driver, Store store) {
         this.driver = driver;
@@ -49,14 +50,21 @@ public final class CountedLinks {
      * @param ackOffset 0 until the first acknowledgement
      */
     public void progressed(long clientId, CopyIdentity replica, boolean online, long ackOffset) {
-        Copy copy = copies.computeIfAbsent(
-                clientId, _ -> new Copy(replica.nodeId(), online ? replica.copyId() : replica.nextCopyId()));
-        if (online && ackOffset > 0 && refusal(replica) == null) {
+        Copy copy = (replica.member() ? copies : nonMembers)
+                .computeIfAbsent(
+                        clientId, _ -> new Copy(replica.nodeId(), online ? replica.copyId() : replica.nextCopyId()));
+        if (replica.member() && online && ackOffset > 0 && refusal(replica) == null) {
             driver.step(new QuorumEvent.Acked(copy, replica.epoch(), ackOffset));
         }
     }
 
+    /** Returns the connected replicas that have {@code write-quorum-member no}. */
+    List<Copy> nonMembers() {
+        return nonMembers.values().stream().distinct().sorted().toList();
+    }
+
     public void closed(long clientId) {
+        nonMembers.remove(clientId);
         Copy copy = copies.remove(clientId);
         if (copy != null && !copies.containsValue(copy)) {
             driver.step(new QuorumEvent.LinkClosed(copy));
@@ -78,6 +86,7 @@ public final class CountedLinks {
     /** Closes the links of an epoch that has ended. */
     void closeAll() {
         copies.clear();
+        nonMembers.clear();
         store.replication().closeReplicas();
     }
 }

@@ -1,7 +1,9 @@
 package dev.vedette.controller.agent;
 
 import dev.vedette.controller.Platform;
+import dev.vedette.controller.QuorumAdvice;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Copy;
 import dev.vedette.topology.Leader;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.Shard;
@@ -10,6 +12,7 @@ import dev.vedette.topology.quorum.QuorumEvent;
 import dev.vedette.topology.quorum.QuorumRules;
 import dev.vedette.topology.quorum.QuorumState;
 import dev.vedette.topology.quorum.Role;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class QuorumDriver {
     final CopyKeeper copies;
     final CountedLinks links;
+    final FitnessMonitor fitness;
 
     private final Platform platform;
     private final Store store;
@@ -38,6 +42,8 @@ final class QuorumDriver {
 
     /** True from a move to another shard until the node has that shard's data. */
     private boolean newcomer;
+    /** The value of {@code write-quorum-member} that the master link has announced. */
+    private boolean member;
 
     QuorumDriver(
             Platform platform,
@@ -53,6 +59,8 @@ final class QuorumDriver {
         replication = store.replication();
         replies = store.replies();
         links = new CountedLinks(this, store);
+        fitness = new FitnessMonitor(store);
+        member = store.isQuorumMember();
         roleSwitch = new RoleSwitch(replication);
         copies = new CopyKeeper(platform, store, initial.self(), this::copyReplaced);
         Node listed = initial.entry();
@@ -110,7 +118,8 @@ final class QuorumDriver {
     /** Applies an event. One that can change the role must not be applied while a script runs. */
     void step(QuorumEvent event) {
         QuorumState before = state;
-        QuorumRules.Step step = QuorumRules.step(before, event, platform.nowMs(), store.offset());
+        QuorumRules.Step step =
+                QuorumRules.step(before, event, platform.nowMs(), store.offset(), store.replicaLimits());
         state = step.state();
         ClusterMap map = state.map();
         if (map != null && (step.newMap() || (step.newRole() && !map.released()))) {
@@ -159,7 +168,12 @@ final class QuorumDriver {
                 && hasWriteQuorum()
                 && (was == null || !sameEpoch || !was.inSync().equals(shard.inSync()))) {
             platform.info("Epoch " + shard.epoch() + ": the master is "
-                    + map.masterOf(shard).endpoint() + ", and the in-sync set is " + QuorumInfo.inSync(map, shard));
+                    + map.masterOf(shard).endpoint() + ", and the in-sync set is "
+                    + new QuorumAdvice(map, shard).addresses(shard.inSync()));
+            List<Copy> slow = state.leadership().slowReplicas();
+            if (!slow.isEmpty()) {
+                platform.warn(new QuorumAdvice(map, shard).slow(slow));
+            }
         }
         if (!started && map.released()) {
             roleSwitch.configure(map, state.self().nodeId());
@@ -226,12 +240,24 @@ final class QuorumDriver {
     void tick() {
         awaitsMap = awaitsMap && store.wantedQuorum().enabled();
         if (started) {
-            store.betweenScripts(() -> copies.update(hasWriteQuorum()));
+            store.betweenScripts(() -> {
+                copies.update(hasWriteQuorum());
+                announceMembership();
+            });
+            fitness.sample(platform.nowMs(), copies.heldOffset());
             if (replies.areHeld()) {
                 step(new QuorumEvent.Tick());
                 replies.expire(platform.nowMs());
             }
             updateRefusal();
+        }
+    }
+
+    private void announceMembership() {
+        if (hasWriteQuorum() && member != store.isQuorumMember()) {
+            member = !member;
+            roleSwitch.detach();
+            takeRole(map());
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.vedette.controller.agent;
 
+import dev.vedette.controller.QuorumAdvice;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Copy;
+import dev.vedette.topology.Impairment;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.WriteQuorum;
@@ -11,13 +13,11 @@ import dev.vedette.topology.quorum.Role;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The state of quorum mode as clients and operators see it on one node. */
 public final class QuorumInfo {
-    private static final String DISK_ADVICE =
-            "This server cannot save its data. Check whether its disk is full, hung or read-only.";
     private static final String SLOW_ADVICE =
             "Writes were not committed within write-quorum-timeout. Check this server's"
                     + " disk, and the replicas' load and network.";
@@ -46,20 +46,28 @@ public final class QuorumInfo {
     }
 
     private String advice() {
-        return blocker != null ? blocker.advice(store.isSharded()) : driver.isServing() ? DISK_ADVICE : SLOW_ADVICE;
+        if (blocker != null) {
+            return blocker.advice(store.isSharded());
+        }
+        Impairment impairment = impairment();
+        return impairment == null ? SLOW_ADVICE : impairment.advice("This server") + ".";
+    }
+
+    private @Nullable Impairment impairment() {
+        return state.role() instanceof Role.Leading ? FitnessMonitor.impairmentOf(store) : null;
     }
 
     private boolean isBlocked() {
         return !driver.isServing()
-                || (state.role() instanceof Role.Leading
-                        && (blocker != null || store.condition().diskFailing()));
+                || (state.role() instanceof Role.Leading && (blocker != null || impairment() != null));
     }
 
     private String status(@Nullable Shard shard) {
-        if (shard == null || !(state.role() instanceof Role.Leading)) {
+        if (map == null || shard == null || !(state.role() instanceof Role.Leading)) {
             return isBlocked() ? "waiting" : store.replication().isReplica() ? "replica" : "activating";
         }
-        return isBlocked() ? "blocked" : shard.phase() == Shard.Phase.ENFORCED ? "ok" : "activating";
+        String enforced = new QuorumAdvice(map, shard).unmetQuorum() == null ? "ok" : "degraded";
+        return isBlocked() ? "blocked" : shard.phase() == Shard.Phase.ENFORCED ? enforced : "activating";
     }
 
     /** Returns the fields of INFO replication; none while the mode is off. */
@@ -76,15 +84,23 @@ public final class QuorumInfo {
             fields.put("quorum_epoch", Long.toString(shard.epoch()));
             fields.put("quorum_min_in_sync", Integer.toString(shard.minInSync()));
             fields.put("quorum_in_sync_count", Integer.toString(shard.inSync().size()));
-            fields.put("quorum_in_sync", inSync(map, shard));
+            fields.put("quorum_in_sync", new QuorumAdvice(map, shard).addresses(shard.inSync()));
             fields.put("quorum_in_sync_self", state.inSync() ? "1" : "0");
         }
-        if (state.role() instanceof Role.Leading) {
+        if (map != null && shard != null && state.role() instanceof Role.Leading) {
             fields.put("quorum_committed_offset", Long.toString(Math.max(0, driver.committed())));
+            QuorumAdvice advice = new QuorumAdvice(map, shard);
+            List<Copy> slow = state.leadership().slowReplicas();
+            List<Copy> nonMembers = driver.links.nonMembers();
+            fields.put("quorum_slow_replicas", advice.addresses(slow));
+            fields.put("quorum_non_members", advice.addresses(nonMembers));
+            Optional.ofNullable(advice.text(slow, nonMembers))
+                    .ifPresent(text -> fields.put("quorum_advice", text + "."));
         }
         fields.put("quorum_held_replies", Integer.toString(heldClients));
         if (isBlocked()) {
-            String other = driver.isServing() ? "disk_error" : "commit_timeout";
+            Impairment impairment = impairment();
+            String other = impairment == null ? "commit_timeout" : impairment.code;
             fields.put("quorum_blocked_reason", blocker == null ? other : blocker.code());
             fields.put("quorum_blocked_advice", advice());
         }
@@ -97,7 +113,9 @@ public final class QuorumInfo {
         if (map == null || own == null || !quorum.enabled()) {
             return null;
         }
-        if (!own.slots().isEmpty() && isBlocked()) {
+        // An overloaded master must stay in the cluster, to receive the commands that relieve it.
+        boolean onlyOverloaded = driver.isServing() && blocker == null && impairment() != Impairment.DISK;
+        if (!own.slots().isEmpty() && isBlocked() && !onlyOverloaded) {
             return advice();
         }
         for (Shard shard : anyShard && obstacle(map, own) == null ? map.shards().values() : List.of(own)) {
@@ -131,15 +149,5 @@ public final class QuorumInfo {
         return usable >= shard.minInSync() || shard.phase() == Shard.Phase.ACTIVATING
                 ? null
                 : "The master " + master.endpoint() + " cannot commit. " + Blocker.TOO_FEW_COPIES.advice(true);
-    }
-
-    /** Lists the addresses of the in-sync copies, or the node's id if the map no longer has it. */
-    static String inSync(ClusterMap map, Shard shard) {
-        StringJoiner list = new StringJoiner(" ");
-        for (Copy copy : shard.inSync()) {
-            Node node = map.nodes().get(copy.nodeId());
-            list.add(node == null ? copy.nodeId() : node.endpoint().toString());
-        }
-        return list.toString();
     }
 }

@@ -88,7 +88,8 @@ final class Reporter {
                 condition.diskFailing(),
                 condition.autoRecover(),
                 driver.copies.claimedIds(),
-                lineage.report(condition.linked() || state.role() instanceof Role.Leading));
+                lineage.report(condition.linked() || state.role() instanceof Role.Leading),
+                driver.fitness.report(whole, state.leadership().slowReplicas()));
     }
 
     Future<NodeReport> poll(long knownSequence, long timeoutMs) {

@@ -3,8 +3,11 @@ package dev.vedette.controller.agent;
 import dev.vedette.controller.HostPort;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Impairment;
 import dev.vedette.topology.WriteQuorum;
+import dev.vedette.topology.quorum.ReplicaLimits;
 import java.nio.file.Path;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The server that an agent controls. */
@@ -95,6 +98,18 @@ public interface Store {
         long timeoutMs();
     }
 
+    /** The limits on a server's work, other than {@link Condition#diskFailing}. */
+    interface Resources {
+        /** Returns the impairment that clients have caused, or null. */
+        @Nullable
+        Impairment overload();
+
+        /** Returns the impairments that a few more writes could cause. */
+        Set<Impairment> shortages();
+    }
+
+    Resources resources();
+
     Replication replication();
 
     Replies replies();
@@ -103,6 +118,11 @@ public interface Store {
 
     /** Returns the {@code write-quorum} directive. */
     WriteQuorum wantedQuorum();
+
+    /** Returns the {@code write-quorum-member} directive. */
+    boolean isQuorumMember();
+
+    ReplicaLimits replicaLimits();
 
     Path stateFile();
 

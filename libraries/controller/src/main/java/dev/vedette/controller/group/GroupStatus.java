@@ -1,15 +1,22 @@
 package dev.vedette.controller.group;
 
+import dev.vedette.controller.QuorumAdvice;
 import dev.vedette.controller.Voter;
 import dev.vedette.controller.VoterStatus;
 import dev.vedette.controller.voter.Controller;
 import dev.vedette.controller.voter.NodeLinks;
+import dev.vedette.controller.voter.PromotionRules;
 import dev.vedette.controller.voter.RecoveryRules;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Copy;
+import dev.vedette.topology.Fitness;
 import dev.vedette.topology.Founding;
+import dev.vedette.topology.Impairment;
+import dev.vedette.topology.NodeReport;
 import dev.vedette.topology.Shard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +55,8 @@ public final class GroupStatus {
         Voter known = controller.hasMajority() ? raft.leader() : null;
         String leader = known != null ? known.address() : leadingPeer == null ? "" : leadingPeer.address();
         String obstacle = RecoveryRules.obstacle(group.rules(map), "SENTINEL QUORUM RECOVER-SHARD " + group.name);
-        String healthy = voting ? "ok" : voters.size() >= MembershipRules.MAX_VOTERS ? "observing" : "joining";
+        String voter = new QuorumAdvice(map, map.onlyShard()).unmetQuorum() == null ? "ok" : "degraded";
+        String healthy = voting ? voter : voters.size() >= MembershipRules.MAX_VOTERS ? "observing" : "joining";
         Shard shard = map.onlyShard();
         return new QuorumStatus(
                 error != null ? "error" : leader.isEmpty() ? "no-majority" : obstacle != null ? "blocked" : healthy,
@@ -114,10 +122,32 @@ public final class GroupStatus {
         if (obstacle != null) {
             return obstacle;
         }
+        String aboutCopies = adviceOnCopies(group.rules(map));
+        if (aboutCopies != null) {
+            return aboutCopies;
+        }
         if (!unreachable.isEmpty()) {
             return "Start the sentinel at " + unreachable.getFirst() + ", or remove it with SENTINEL QUORUM FORGET";
         }
         return voters < ClusterMap.MIN_VOTERS ? "The group cannot afford to lose a voter. Start more sentinels" : "";
+    }
+
+    private static @Nullable String adviceOnCopies(PromotionRules rules) {
+        for (NodeReport report : rules.reports()) {
+            Impairment impairment = report.impairment();
+            if (impairment != null) {
+                return impairment.advice("The replica " + report.endpoint());
+            }
+        }
+        List<Copy> slow = Optional.ofNullable(rules.master())
+                .map(NodeReport::fitness)
+                .map(Fitness::slowReplicas)
+                .orElse(List.of());
+        List<Copy> nonMembers = rules.reports().stream()
+                .filter(report -> !report.isQuorumMember() && !rules.shard().ledBy(report.nodeId()))
+                .map(NodeReport::copy)
+                .toList();
+        return new QuorumAdvice(rules.map(), rules.shard()).text(slow, nonMembers);
     }
 
     private @Nullable String refusal(@Nullable String address) {

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The state of one master's Raft group, as this sentinel sees it.
  *
- * @param state off, founding, joining, observing, ok, blocked, no-majority or error
+ * @param state off, founding, joining, observing, ok, degraded, blocked, no-majority or error
  * @param role leader, follower or none
  * @param leader the Raft leader's address, or empty
  * @param majority true if the group has a leader, and so can change the map

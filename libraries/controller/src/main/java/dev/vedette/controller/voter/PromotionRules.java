@@ -126,8 +126,16 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
     public List<NodeReport> candidates() {
         return reports.stream()
                 .filter(report -> !shard.ledBy(report.nodeId()) && objection(report) == null)
-                .sorted(isEnforced() ? BEST_FIRST : byHistory())
+                .sorted(Comparator.comparing(this::isUnfit).thenComparing(isEnforced() ? BEST_FIRST : byHistory()))
                 .toList();
+    }
+
+    /** Returns true if the replica should be the last choice. Without an in-sync set or a master, having the most data matters more. */
+    private boolean isUnfit(NodeReport replica) {
+        NodeReport master = master();
+        return master != null && isLed()
+                ? !new FitnessRules(this, master).wouldDoBetter(replica)
+                : isEnforced() && replica.impairment() != null;
     }
 
     /** Without an in-sync set, a replica may be arbitrarily outdated. A stale one therefore gains nothing by its priority. */
@@ -196,17 +204,7 @@ public record PromotionRules(ClusterMap map, Shard shard, List<NodeReport> repor
         if (!master.asLeader().equals(shard.leader())) {
             return mayResume(master) ? null : "has restarted or lost its data, and no longer leads";
         }
-        // Each change of the shard may have unblocked the master, and so restarts the timer.
-        long blockedMs = master.leadingEpoch() >= shard.epoch() ? Math.min(master.blockedMs(), shardAgeMs) : shardAgeMs;
-        return isEnforced() && blockedMs > downAfterMs && othersCouldCommit() ? "cannot commit writes" : null;
-    }
-
-    /** Without enough other nodes, a new master would be blocked too, and failovers would never end. */
-    private boolean othersCouldCommit() {
-        long others = reports.stream()
-                .filter(report -> !shard.ledBy(report.nodeId()) && isRegistered(report))
-                .count();
-        return others >= shard.minInSync() && !candidates().isEmpty();
+        return new FitnessRules(this, master).fault(shardAgeMs, downAfterMs);
     }
 
     private boolean mayResume(NodeReport master) {

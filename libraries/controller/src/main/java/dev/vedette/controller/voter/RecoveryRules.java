@@ -1,6 +1,7 @@
 package dev.vedette.controller.voter;
 
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Impairment;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.Node;
 import dev.vedette.topology.NodeReport;
@@ -37,8 +38,9 @@ public final class RecoveryRules {
                     + ". Start one of the in-sync servers. If their data is lost, use " + recoverShard
                     + ". Add DRYRUN first to see which copy it would promote";
         }
-        if (master.diskFailing()) {
-            return name + " cannot save its data. Check whether its disk is full, hung or read-only";
+        Impairment impairment = master.impairment();
+        if (impairment != null) {
+            return impairment.advice(name);
         }
         if (master.leadingEpoch() < shard.epoch()) {
             return name + " has not taken its role yet. Check its log";
@@ -46,7 +48,10 @@ public final class RecoveryRules {
         long copies = shard.inSync().stream().filter(rules::isReachable).count();
         if (copies < shard.minInSync() && shard.phase() != Shard.Phase.ACTIVATING) {
             return name + " needs " + shard.minInSync() + " in-sync copies, and has " + copies
-                    + ". Start a replica, or wait for it to finish synchronizing";
+                    + ". Start a replica, or wait for it to finish synchronizing"
+                    + (shard.mayHaveLostWrites()
+                            ? ". If it does not, see replaced_data_error in its INFO replication"
+                            : "");
         }
         return master.blockedMs() > 0
                 ? name + " cannot commit writes. See quorum_blocked_advice in its INFO replication"

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Fitness;
 import dev.vedette.topology.Founding;
 import dev.vedette.topology.Leader;
 import dev.vedette.topology.Lineage;
@@ -34,6 +35,7 @@ public final class Groups {
         public boolean diskFailing;
         public long mapVersion = 1;
         public long blockedMs;
+        public @Nullable Fitness fitness;
         public long keys;
         public boolean stale;
         public @Nullable List<String> claimedCopies;
@@ -72,7 +74,8 @@ public final class Groups {
                     diskFailing,
                     false,
                     claimedCopies,
-                    lineage);
+                    lineage,
+                    fitness);
         }
     }
 

@@ -73,6 +73,7 @@ final class Maps {
                 false,
                 false,
                 null,
+                null,
                 null);
     }
 }

@@ -6,18 +6,21 @@ import dev.vedette.controller.agent.Store;
 import dev.vedette.file.Disk;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
+import dev.vedette.topology.Impairment;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.WriteQuorum;
+import dev.vedette.topology.quorum.ReplicaLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.NullUnmarked;
 
 /** The data and persistence of a server. Every decision is the production agent's. */
 @NullUnmarked
-final class SimulatedStore implements Store {
+final class SimulatedStore implements Store, Store.Resources {
     static final Path STATE_FILE = Path.of("state.json");
     static final Path AOF = Path.of("appendonlydir");
 
@@ -52,6 +55,8 @@ final class SimulatedStore implements Store {
     private boolean flushing;
     private long waitingSinceMs;
     private boolean diskFailing;
+
+    boolean quorumMember = true;
     private boolean acknowledgesFsynced;
 
     SimulatedStore(SimulatedProcess process, Setup setup) {
@@ -281,5 +286,30 @@ final class SimulatedStore implements Store {
     @Override
     public void betweenScripts(Runnable task) {
         task.run();
+    }
+
+    @Override
+    public Resources resources() {
+        return this;
+    }
+
+    @Override
+    public Impairment overload() {
+        return null;
+    }
+
+    @Override
+    public Set<Impairment> shortages() {
+        return machine.disk == Machine.DiskState.FULL ? Set.of(Impairment.DISK) : Set.of();
+    }
+
+    @Override
+    public boolean isQuorumMember() {
+        return quorumMember;
+    }
+
+    @Override
+    public ReplicaLimits replicaLimits() {
+        return ReplicaLimits.DEFAULT;
     }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.controller.group.Groups;
 import dev.vedette.topology.ClusterMap;
+import dev.vedette.topology.Fitness;
+import dev.vedette.topology.Impairment;
 import dev.vedette.topology.MapChange;
 import dev.vedette.topology.WriteQuorum;
 import java.util.List;
@@ -174,7 +176,8 @@ class PromotionRulesTest {
     }
 
     @Test
-    void aFailingDiskDecidesOnlyBetweenEqualOffsets() {
+    void withoutAWriteQuorumAFailingDiskDecidesOnlyBetweenEqualOffsets() {
+        map = Groups.apply(map, new MapChange.SetWriteQuorum(WriteQuorum.OFF));
         p.diskFailing = true;
         assertEquals(List.of(q.build(), p.build()), rules(p, q).candidates());
         p.offset++;
@@ -203,5 +206,53 @@ class PromotionRulesTest {
         restart(m, "copy");
         assertNotNull(RecoveryRules.againstRefounding(map, rules(m, p).reports()));
         assertNull(RecoveryRules.againstRefounding(map, rules(m, p, q).reports()));
+    }
+
+    private static Fitness impaired(Impairment impairment, long durationMs) {
+        return new Fitness(impairment, durationMs, 100, List.of(impairment), true, List.of());
+    }
+
+    private static Fitness healthy(Impairment... risks) {
+        return new Fitness(null, 0, 0, List.of(risks), true, List.of());
+    }
+
+    @Test
+    void anImpairedInSyncReplicaIsTheLastChoice() {
+        p.diskFailing = true;
+        p.offset++;
+        assertEquals(List.of(q.build(), p.build()), rules(p, q).candidates());
+    }
+
+    @Test
+    void anImpairedMasterIsReplacedOnlyByAReplicaThatWouldDoBetter() {
+        for (Impairment impairment : Impairment.values()) {
+            m.fitness = impaired(impairment, 3001);
+            p.fitness = healthy(impairment);
+            q.fitness = impaired(Impairment.DISK, 0);
+            assertNull(fault(m, p, q));
+            q.fitness = healthy();
+            assertEquals(impairment.symptom, fault(m, p, q));
+            assertEquals(q.build(), rules(m, p, q).candidates().getFirst());
+            m.fitness = impaired(impairment, 3000);
+            assertNull(fault(m, p, q));
+        }
+    }
+
+    @Test
+    void withoutAWriteQuorumTheSuccessorNeedsTheImpairedMastersWrites() {
+        map = Groups.apply(map, new MapChange.SetWriteQuorum(WriteQuorum.OFF));
+        m.fitness = impaired(Impairment.DISK, 5000);
+        assertNotNull(fault(m, p));
+        p.offset--;
+        assertNull(fault(m, p));
+    }
+
+    @Test
+    void replicasThatNeverCountOrHaveSlowDisksCannotUnblockAMaster() {
+        m.blockedMs = 5000;
+        q.fitness = new Fitness(null, 0, 0, List.of(), false, List.of());
+        assertNull(fault(m, p, q));
+        q.fitness = healthy(Impairment.DISK);
+        assertNull(fault(m, p, q));
     }
 }

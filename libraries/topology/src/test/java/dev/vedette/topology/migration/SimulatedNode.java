@@ -104,6 +104,7 @@ final class SimulatedNode {
                 false,
                 false,
                 null,
+                null,
                 null);
     }
 

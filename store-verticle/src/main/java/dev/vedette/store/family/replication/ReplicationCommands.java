@@ -439,8 +439,7 @@ public final class ReplicationCommands {
             catchUp.position(call);
             return;
         }
-        if ((call.argc() == 7 || (call.argc() == 9 && call.args().is(7, "start")))
-                && call.args().is(1, "quorum")) {
+        if (call.argc() >= 7 && call.argc() % 2 == 1 && call.args().is(1, "quorum")) {
             identify(call);
             return;
         }
@@ -463,15 +462,27 @@ public final class ReplicationCommands {
         call.out().ok();
     }
 
-    /** REPLCONF QUORUM cluster epoch node copy next-copy [START id]: makes the acknowledgements on this link count. */
+    /** REPLCONF QUORUM cluster epoch node copy next-copy [START id] [MEMBER no]: identifies the copy that acknowledges on this link. */
     private void identify(Call call) {
         Args args = call.args();
         long epoch = call.integerArg(3);
         if (call.failed()) {
             return;
         }
-        CopyIdentity identity = new CopyIdentity(
-                args.text(2), epoch, args.text(4), args.text(5), args.text(6), call.argc() == 9 ? args.text(8) : "");
+        String startId = "";
+        boolean member = true;
+        for (int i = 7; i < call.argc(); i += 2) {
+            if (args.is(i, "start")) {
+                startId = args.text(i + 1);
+            } else if (args.is(i, "member") && args.is(i + 1, "no")) {
+                member = false;
+            } else {
+                call.fail(Errors.SYNTAX);
+                return;
+            }
+        }
+        CopyIdentity identity =
+                new CopyIdentity(args.text(2), epoch, args.text(4), args.text(5), args.text(6), startId, member);
         String refusal = call.session().kind == Session.Kind.NORMAL
                 ? control.links().refusal(identity)
                 : "REPLCONF QUORUM must precede PSYNC";

@@ -391,6 +391,7 @@ final class InfoReport {
             field("aof_buffer_length", state.waitingBytes);
             zeros("aof_pending_bio_fsync");
             field("aof_delayed_fsync", state.delayedSyncs);
+            field("aof_write_overdue", state.progress.isLate() ? 1 : 0);
         }
     }
 

@@ -21,10 +21,12 @@ import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.memory.MemoryUse;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.WriteQuorum;
+import dev.vedette.topology.quorum.ReplicaLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -46,6 +48,8 @@ public final class ControlledStore implements Store {
     private final QuorumDirective directive;
     private final ControlledRole role;
     private final Commits commits;
+    private final ServerResources resources;
+    private ReplicaLimits replicaLimits;
 
     private record LoopClock(Instance instance, LongSupplier wallMillis) implements Clock {
         @Override
@@ -68,6 +72,7 @@ public final class ControlledStore implements Store {
             Roles roles,
             Siblings siblings,
             ReplicationOutbox outbox,
+            MemoryUse memory,
             SnapshotEnvironment environment)
             throws FatalConfigException {
         this.instance = instance;
@@ -80,6 +85,8 @@ public final class ControlledStore implements Store {
         role = new ControlledRole(
                 instance, dataset, clients, dispatcher, roles, siblings, directive::rewriteConfigSoon);
         commits = new Commits(instance, dataset, clients.commits, roles);
+        resources = new ServerResources(instance, dataset, dispatcher, memory, environment);
+        replicaLimits = readReplicaLimits(config);
         Clock clock = new LoopClock(instance, environment.wallMillis());
         Disk disk = new LocalDisk(environment.workers(), environment.loop());
         try {
@@ -106,8 +113,20 @@ public final class ControlledStore implements Store {
         dataset.appendOnly.progress.onProgress(agent::diskAdvanced);
         dataset.control.info = () -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0);
         config.onChange(changed -> directive.changed(agent, dataset.control), "write-quorum");
+        config.onChange(
+                changed -> {
+                    replicaLimits = readReplicaLimits(config);
+                    return null;
+                },
+                "write-quorum-replica-timeout",
+                "write-quorum-slow-replica-lag");
         config.onChange(changed -> reconfigured(false), OwnEndpoint.DIRECTIVES.toArray(String[]::new));
         config.onChange(changed -> reconfigured(agent.map() != null), "dir", "port", "tls-port");
+    }
+
+    private static ReplicaLimits readReplicaLimits(ServerConfig config) {
+        return new ReplicaLimits(
+                config.getLong("write-quorum-replica-timeout"), config.getLong("write-quorum-slow-replica-lag"));
     }
 
     private @Nullable String reconfigured(boolean fileMoved) {
@@ -152,6 +171,21 @@ public final class ControlledStore implements Store {
     @Override
     public Store.Replies replies() {
         return commits;
+    }
+
+    @Override
+    public Store.Resources resources() {
+        return resources;
+    }
+
+    @Override
+    public boolean isQuorumMember() {
+        return config.getBool("write-quorum-member");
+    }
+
+    @Override
+    public ReplicaLimits replicaLimits() {
+        return replicaLimits;
     }
 
     @Override

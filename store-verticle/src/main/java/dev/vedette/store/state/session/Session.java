@@ -1,6 +1,7 @@
 package dev.vedette.store.state.session;
 
 import dev.vedette.acl.User;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The fields are unsynchronized and owned by the event loop. All output goes through the reply buffer.
  */
 public final class Session {
+    private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\p{XDigit}{8}-(cmd|pubsub)");
 
     /** The client type, as used by CLIENT LIST and CLIENT KILL TYPE. */
     public enum Kind {
@@ -166,5 +168,10 @@ public final class Session {
     public String userName() {
         User user = account;
         return user == null ? "(superuser)" : user.name();
+    }
+
+    /** Returns whether the client has the name that a sentinel gives to its links. */
+    public boolean isSentinel() {
+        return SENTINEL_NAME.matcher(options.name).matches();
     }
 }

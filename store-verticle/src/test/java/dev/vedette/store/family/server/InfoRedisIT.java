@@ -25,6 +25,7 @@ class InfoRedisIT {
             "vertx_version",
             "java_version",
             "warm_up",
+            "aof_write_overdue",
             "mem_replication_retained",
             "maxmemory_effective",
             "process_memory_limit",

@@ -1,0 +1,22 @@
+package dev.vedette.topology;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How well a node serves as a master, or would serve. Part of its {@link NodeReport}.
+ *
+ * @param impairment why it cannot serve writes now, or null
+ * @param impairedMs the time that it has spent impaired since it was last healthy for some seconds
+ * @param impairedAtOffset its replication offset when the current impairment began
+ * @param risks the impairments that it has, has recently had, or is close to
+ * @param member its {@code write-quorum-member}
+ * @param slowReplicas the replicas that it considers slow as their master
+ */
+public record Fitness(
+        @Nullable Impairment impairment,
+        long impairedMs,
+        long impairedAtOffset,
+        List<Impairment> risks,
+        boolean member,
+        List<Copy> slowReplicas) {}
