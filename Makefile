@@ -12,7 +12,7 @@ PRINT_SEEDS = $(if $(SEED),,@echo "$@: seeds start at $(FIRST_SEED). Repeat with
 SIM_SEEDS = $(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.sim.first=$(FIRST_SEED))
 
 .PHONY: test-jobs test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
-.PHONY: jars release packaging-tools test-image test-release test-upgrade
+.PHONY: test-load jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
 .PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times
 
@@ -89,7 +89,7 @@ test-long: ## Run all targets of this group but test-release with new seeds, eve
 	@[ "$$(id -u)" = 0 ] || { echo "make test-long needs root, for network namespaces, mounts and containers." >&2; exit 1; }
 	$(MAKE) -j1 tools build
 	$(MAKE) -j1 --keep-going test-history sim sim-controller sim-migration test-power-cuts test-model test-control-plane test-resharding test-drill \
-		test-jobs test-embedded-soak test-hosts test-upgrade test-packages test-image test-kubernetes
+		test-jobs test-load test-embedded-soak test-hosts test-upgrade test-packages test-image test-kubernetes
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
 	bench/check_history.py $(ARGS)
@@ -131,6 +131,10 @@ test-jobs: ## Run Lettuce, BullMQ and Celery job queues through failovers and ro
 	@/usr/bin/python3 -c 'import celery, redis' 2> /dev/null \
 		|| { apt-get update -q && apt-get install -y -q --no-install-recommends python3-celery python3-redis; }
 	@$(MAKE) test-one T=JobQueuesIT ARGS=-Dvedette.jobs.long=true
+
+test-load: ## Check that ten minutes of saturating load cause no failover, in a quorum group and in a cluster; 22 min.
+	$(MAVEN_ENV) mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=HeavyLoad \
+		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
 test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rounds of kill, partition and heal; 7 min.
 	@$(MAKE) test-one T=LeakSoakIT ARGS=-Dvedette.soak.starts=500

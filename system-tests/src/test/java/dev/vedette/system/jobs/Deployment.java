@@ -49,7 +49,7 @@ final class Deployment implements AutoCloseable {
         return mode == Mode.CLUSTER || mode == Mode.CLUSTER_WITHOUT_QUORUM;
     }
 
-    private boolean hasWriteQuorum() {
+    boolean hasWriteQuorum() {
         return mode == Mode.QUORUM || mode == Mode.CLUSTER;
     }
 
@@ -171,6 +171,13 @@ final class Deployment implements AutoCloseable {
             }
             Eventually.holds(ATTEMPT, "the demotion", () -> assertEquals("slave", old.info("replication", "role")));
         });
+    }
+
+    void setFailureTimeout(int timeoutMs) {
+        sentinels.forEach(sentinel ->
+                TestClient.text(sentinel.port(), "SENTINEL", "SET", MASTER, "down-after-milliseconds", "" + timeoutMs));
+        servers.forEach(
+                server -> TestClient.text(server.port(), "CONFIG", "SET", "cluster-node-timeout", "" + timeoutMs));
     }
 
     void restart(Node node) throws IOException {

@@ -15,7 +15,6 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.family.acl.Users;
-import dev.vedette.store.replication.role.Applications;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Pauses;
@@ -290,7 +289,7 @@ public final class ClientCommands {
             if (session == call.session()) {
                 continue;
             }
-            if (session.kind == Session.Kind.NORMAL && Applications.isSentinel(call.session())) {
+            if (session.kind == Session.Kind.NORMAL && call.session().isSentinel()) {
                 // A planned failover must deliver the replies of the commands that have run.
                 call.dispatcher().closeGracefully(session);
             } else {

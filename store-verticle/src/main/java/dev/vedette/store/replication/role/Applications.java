@@ -8,23 +8,16 @@ import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.session.Session;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** Unblocks and disconnects clients when the role changes. Sentinels, voters and replication links stay connected. */
 public record Applications(ClientRegistry registry, Dispatcher dispatcher, ServerClock clock) {
-
-    private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\p{XDigit}{8}-(cmd|pubsub)");
-
-    public static boolean isSentinel(Session client) {
-        return SENTINEL_NAME.matcher(client.options.name).matches();
-    }
 
     /** Disconnects the matching applications once their replies are sent. They run no further command. */
     public void disconnect(Predicate<Session> filter) {
         for (Session client : List.copyOf(registry.all())) {
             if (client.kind == Session.Kind.NORMAL
                     && !client.options.voter
-                    && !isSentinel(client)
+                    && !client.isSentinel()
                     && filter.test(client)) {
                 disconnect(client);
             }

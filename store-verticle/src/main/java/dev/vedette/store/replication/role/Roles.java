@@ -144,7 +144,7 @@ public final class Roles {
 
     /** Becomes a replica of the given master, as a client has requested with REPLICAOF. */
     public void followOnRequest(String host, int port, Session requester) {
-        becomeReplica(host, port, Applications.isSentinel(requester));
+        becomeReplica(host, port, requester.isSentinel());
         outbox.tell(new ToReplication.Follow(replication().term(), host, port, false));
     }
 

@@ -49,7 +49,7 @@ final class StrandedClients implements ClientWatch {
     }
 
     boolean isMonitored() {
-        return !sentinels.isEmpty() || applications.registry().all().stream().anyMatch(Applications::isSentinel);
+        return !sentinels.isEmpty() || applications.registry().all().stream().anyMatch(Session::isSentinel);
     }
 
     private boolean isSharded() {
