@@ -45,7 +45,7 @@ class ControlTrafficIT {
         Traffic traffic = measure(home, NODES);
         // These bounds hold for any number of nodes. The whole map takes 600 bytes per node.
         assertTrue(traffic.pollsPerSecond() < 3, traffic.toString());
-        assertTrue(traffic.bytesPerPoll() < 620, traffic.toString());
+        assertTrue(traffic.bytesPerPoll() < 900, traffic.toString());
         assertTrue(traffic.bytesPerFailover() < 5_000, traffic.toString());
     }
 

@@ -50,7 +50,7 @@ final class SimulatedNode implements ClusterNode {
                         "replies",
                         stub(Store.Replies.class, Map.of()),
                         "replid",
-                        "replid",
+                        "f".repeat(40),
                         "isSharded",
                         true,
                         "wantedQuorum",

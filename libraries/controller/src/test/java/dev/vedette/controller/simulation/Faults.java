@@ -111,7 +111,7 @@ final class Faults {
         }
     }
 
-    /** Replaces only the data files, with those of another deployment. */
+    /** Replaces only the data files, with older ones or those of another deployment. */
     void restore(Machine server) {
         if (world.chance(50)) {
             server.stop();
@@ -122,8 +122,12 @@ final class Faults {
         for (long length = server.store().data.length + world.random.nextInt(1, 500); foreign.length < length; ) {
             foreign = foreign.next();
         }
-        server.volume.data = foreign;
-        server.volume.replid = "foreign";
+        if (server.volume.data != null && world.chance(50)) {
+            server.volume.data = server.volume.data.prefix(server.volume.data.length / 2);
+        } else {
+            server.volume.data = foreign;
+            server.volume.replid = "foreign";
+        }
         server.volume.inodes = world.random.nextLong();
         server.volume.files.keySet().removeIf(file -> file.startsWith(SimulatedStore.AOF));
         server.start();

@@ -55,11 +55,15 @@ final class History {
         return mine;
     }
 
-    boolean startsWith(History prefix) {
+    History prefix(long maxLength) {
         History at = this;
-        while (at.length > prefix.length) {
+        while (at.length > maxLength) {
             at = at.before;
         }
-        return at.equals(prefix);
+        return at;
+    }
+
+    boolean startsWith(History prefix) {
+        return prefix(prefix.length).equals(prefix);
     }
 }
