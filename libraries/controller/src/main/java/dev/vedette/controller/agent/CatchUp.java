@@ -6,7 +6,7 @@ import dev.vedette.controller.agent.Siblings.Position;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,7 @@ final class CatchUp {
 
     private final Clock clock;
     private final Siblings siblings;
-    private final Executor betweenScripts;
+    private final Consumer<Runnable> betweenScripts;
     private final Start start;
     private final Runnable done;
     private final List<Source> awaited = new ArrayList<>();
@@ -52,7 +52,7 @@ final class CatchUp {
     private boolean ended;
 
     /** @param done runs once, between scripts */
-    CatchUp(Clock clock, Siblings siblings, Executor betweenScripts, Start start, Runnable done) {
+    CatchUp(Clock clock, Siblings siblings, Consumer<Runnable> betweenScripts, Start start, Runnable done) {
         this.clock = clock;
         this.siblings = siblings;
         this.betweenScripts = betweenScripts;
@@ -134,7 +134,7 @@ final class CatchUp {
     }
 
     private void endAfter(Runnable lastStep) {
-        betweenScripts.execute(() -> {
+        betweenScripts.accept(() -> {
             if (!ended) {
                 ended = true;
                 awaited.clear();
