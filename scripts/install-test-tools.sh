@@ -49,12 +49,6 @@ if [ -n "$missing" ]; then
   # shellcheck disable=SC2086 # a list of words
   apt-get install -y -q --no-install-recommends $missing \
     || { apt-get update -q && apt-get install -y -q --no-install-recommends $missing; }
-
-  for service in redis-server redis-sentinel; do
-    if command -v service > /dev/null && service $service status > /dev/null 2>&1; then
-      service $service stop || true
-    fi
-  done
 fi
 
 if [ -n "$need_npm" ]; then
