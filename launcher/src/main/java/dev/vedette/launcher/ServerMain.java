@@ -185,18 +185,19 @@ public final class ServerMain {
             if (reason instanceof DataNotLoadedException) {
                 exit(1);
             }
-            if (reason instanceof BindException
-                    || String.valueOf(reason.getMessage()).contains("bind")) {
+            String message = String.valueOf(reason.getMessage());
+            if (message.startsWith("Could not create server TCP listening socket")) {
                 String encrypted = config.getInt("tls-port") + ": bind";
-                boolean tls = String.valueOf(reason.getMessage()).contains(":" + encrypted);
+                boolean tls = message.contains(":" + encrypted);
                 int port = config.getInt(tls ? "tls-port" : "port");
-                log.log(
-                        Level.WARNING,
-                        "Warning: Could not create server TCP listening socket *:" + port
-                                + ": bind: Address already in use");
+                log.log(Level.WARNING, "Warning: " + message);
                 log.log(
                         Level.WARNING,
                         "Failed listening on port " + port + (tls ? " (TLS)" : " (TCP)") + ", aborting.");
+                exit(1);
+            }
+            if (reason instanceof BindException || message.contains("bind")) {
+                log.log(Level.WARNING, "Failed listening: " + message);
                 exit(1);
             }
         }

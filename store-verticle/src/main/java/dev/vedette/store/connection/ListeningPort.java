@@ -115,7 +115,7 @@ final class ListeningPort {
 
     private static String reason(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
-        return message.contains("in use") ? "Address already in use" : message;
+        return message.contains("in use") ? "Address already in use" : message.replaceFirst("^bind\\(.*: ", "");
     }
 
     /**

@@ -164,6 +164,17 @@ class ServerContractIT {
     }
 
     @Test
+    void aBindAddressThatTheHostLacksIsNamed() throws Exception {
+        try (RunningProgram server =
+                RunningProgram.server(directory, "--port", Integer.toString(port), "--bind", "192.0.2.1")) {
+            assertEquals(1, server.awaitExit());
+            assertTrue(
+                    server.out().contains("192.0.2.1:" + port + ": bind: Cannot assign requested address"),
+                    server.out());
+        }
+    }
+
+    @Test
     void aTakenPortIsNamed() throws Exception {
         try (ServerSocket taken = new ServerSocket(port);
                 RunningProgram server = RunningProgram.server(directory, "--port", Integer.toString(port))) {
