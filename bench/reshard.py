@@ -52,7 +52,7 @@ def measure(launch: migration.Launch, keys: int, slots: int) -> dict[str, float]
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--slots", type=int, default=4096, help="slots that each command moves")
+    parser.add_argument("--slots", type=int, default=500, help="slots that each command moves")
     parser.add_argument("--keys-per-slot", type=int, default=50, help="in the case with full slots")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--no-warm-up", action="store_true")

@@ -30,6 +30,7 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
         running("planned failovers", _ -> true, PlannedFailovers::run),
         running("one replica is slow", SPARE_COPY, Slowness::oneReplica),
         running("the preferred replica lags", SPARE_COPY, LaggingSuccessor::run),
+        new Scenario("a slot moves key by key", Setup::sharded, KeyByKeyMoves::run),
     };
 
     /** Returns a scenario that starts with a healthy deployment under load. */

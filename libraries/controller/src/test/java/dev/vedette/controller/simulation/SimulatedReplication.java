@@ -43,6 +43,7 @@ final class SimulatedReplication implements Store.Replication {
     private Link upstream;
     private long term;
     private long linkIds;
+    private boolean fenced;
     private boolean frozen;
     private long pausedUntilMs;
 
@@ -84,7 +85,7 @@ final class SimulatedReplication implements Store.Replication {
             Link link = new Link();
             link.master = target.store().replication();
             link.replica = this;
-            link.identity = identity;
+            link.identity = fenced ? identity : null;
             link.up = new Pipe(process.machine, target.process);
             link.down = new Pipe(target, process);
             upstream = link;
@@ -109,7 +110,9 @@ final class SimulatedReplication implements Store.Replication {
         link.id = ++linkIds;
         link.replid = store.replid;
         replicas.add(link);
-        store.agent.links().progressed(link.id, link.identity, partial, 0);
+        if (link.identity != null) {
+            store.agent.links().progressed(link.id, link.identity, partial, 0);
+        }
         link.down.send(partial ? () -> link.replica.receive(link, data) : () -> link.replica.load(link, data));
     }
 
@@ -160,7 +163,9 @@ final class SimulatedReplication implements Store.Replication {
             link.acknowledged = offset;
             link.up.send(() -> {
                 if (link.master.replicas.contains(link)) {
-                    link.master.store.agent.links().progressed(link.id, link.identity, true, offset);
+                    if (link.identity != null) {
+                        link.master.store.agent.links().progressed(link.id, link.identity, true, offset);
+                    }
                 }
             });
         }
@@ -208,6 +213,7 @@ final class SimulatedReplication implements Store.Replication {
 
     @Override
     public void follow(HostPort address, boolean fenced, boolean mayLoseWrites) {
+        this.fenced = fenced;
         detach();
         master = address;
         connectIn(1);
