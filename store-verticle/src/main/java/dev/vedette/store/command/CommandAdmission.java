@@ -144,6 +144,9 @@ final class CommandAdmission {
             return !command.fullName().startsWith("control|")
                     && !(clients.pauses.isOnlyFor(Pauses.Purpose.NO_ROLE) && checks.emptiesClusterNode(command));
         }
+        if (clients.pauses.postponesPop(session)) {
+            return true;
+        }
         if (clients.pauses.freezesStream()
                 && clients.commits.isEnabled()
                 && CommandChecks.dependsOnData(command, anyFlags)) {

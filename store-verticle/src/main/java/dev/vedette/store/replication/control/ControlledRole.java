@@ -99,6 +99,6 @@ record ControlledRole(
 
     @Override
     public void closeClients() {
-        new Applications(clients.registry, dispatcher, instance.clock).disconnect(_ -> true);
+        new Applications(clients.registry, dispatcher).disconnect(_ -> true);
     }
 }

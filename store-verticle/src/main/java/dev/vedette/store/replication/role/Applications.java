@@ -4,13 +4,12 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.client.KeyWaits;
-import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.session.Session;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Unblocks and disconnects clients when the role changes. Sentinels, voters and replication links stay connected. */
-public record Applications(ClientRegistry registry, Dispatcher dispatcher, ServerClock clock) {
+public record Applications(ClientRegistry registry, Dispatcher dispatcher) {
 
     /** Disconnects the matching applications once their replies are sent. They run no further command. */
     public void disconnect(Predicate<Session> filter) {

@@ -52,6 +52,9 @@ public final class PlannedFailover {
     /** How often to request acknowledgements while waiting for a replica to catch up. */
     private static final long ASK_EVERY_MILLIS = 100;
 
+    /** The time for a worker to receive its last job, whose reply may be held, and to record it with another write. */
+    static final long WORKERS_MILLIS = 750;
+
     /** A replica can announce any number as its port. */
     private static final int PORT_MAX = 65535;
 
@@ -63,6 +66,7 @@ public final class PlannedFailover {
     private @Nullable Promoter promoter;
     private State state = State.NONE;
     private boolean proposed;
+    private boolean writesPaused;
     private long attempt;
     private @Nullable String targetHost;
     private int targetPort;
@@ -142,11 +146,33 @@ public final class PlannedFailover {
         force = forced;
         instance.log.log(Level.INFO, "FAILOVER requested to " + target() + ".");
         enter(State.WAIT_FOR_SYNC);
-        pauses.begin(Pauses.Purpose.FAILOVER, Long.MAX_VALUE, false);
+        writesPaused = false;
         if (timeoutMillis > 0) {
             deadline = instance.clock.after(timeoutMillis, this::timedOut);
         }
-        ask();
+        if ((timeoutMillis == 0 || timeoutMillis > 2 * WORKERS_MILLIS)
+                && roles.isMonitored()
+                && roles.applications().registry().all().stream().anyMatch(Pauses::pops)) {
+            stopWorkers();
+        } else {
+            pauseWrites();
+        }
+    }
+
+    /** Stops handing out jobs before the pause, because Celery drops a popped job if its next write fails. */
+    private void stopWorkers() {
+        Applications applications = roles.applications();
+        pauses.pausePops(true);
+        applications.disconnect(client -> client.isBlocked() && Pauses.pops(client) && !client.options.followsRedirects);
+        asking = instance.clock.after(WORKERS_MILLIS, () -> applications.dispatcher().scripts().afterwards(this::pauseWrites));
+    }
+
+    private void pauseWrites() {
+        if (state == State.WAIT_FOR_SYNC) {
+            writesPaused = true;
+            pauses.begin(Pauses.Purpose.FAILOVER, Long.MAX_VALUE, false);
+            ask();
+        }
     }
 
     private void ask() {
@@ -166,7 +192,7 @@ public final class PlannedFailover {
         }
         if (proposed) {
             abort("The sentinels have not committed the promotion in time");
-        } else if (state == State.WAIT_FOR_SYNC && force && targetHost != null) {
+        } else if (state == State.WAIT_FOR_SYNC && writesPaused && force && targetHost != null) {
             instance.log.log(Level.INFO, "FAILOVER to " + target() + " time out exceeded, failing over.");
             proceed(targetHost, targetPort);
         } else if (state == State.WAIT_FOR_SYNC) {
@@ -176,7 +202,7 @@ public final class PlannedFailover {
 
     /** Called when a replica acknowledges, connects or disconnects. */
     void replicaMoved() {
-        if (state != State.WAIT_FOR_SYNC) {
+        if (state != State.WAIT_FOR_SYNC || !writesPaused) {
             return;
         }
         if (dataset.control.managed && promoter != null && !promoter.isCommitted()) {
@@ -258,6 +284,7 @@ public final class PlannedFailover {
         targetHost = null;
         enter(State.NONE);
         pauses.end(Pauses.Purpose.FAILOVER);
+        pauses.pausePops(false);
     }
 
     private String target() {

@@ -76,7 +76,7 @@ public final class Roles {
         this.instance = instance;
         this.dataset = dataset;
         this.clients = clients;
-        applications = new Applications(clients.registry, dispatcher, instance.clock);
+        applications = new Applications(clients.registry, dispatcher);
         stranded = new StrandedClients(instance, dataset, applications);
         clients.pubSub.onHello(stranded::hello);
         this.outbox = outbox;
@@ -85,6 +85,15 @@ public final class Roles {
         this.feed = feed;
         this.onRole = onRole;
         outbox.onHangUp(this::linkClosed);
+    }
+
+    Applications applications() {
+        return applications;
+    }
+
+    /** Returns whether sentinels monitor this server. */
+    boolean isMonitored() {
+        return stranded.isMonitored();
     }
 
     private ReplicationState replication() {

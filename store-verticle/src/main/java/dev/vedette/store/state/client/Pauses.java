@@ -1,5 +1,6 @@
 package dev.vedette.store.state.client;
 
+import java.util.Set;
 import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.instance.Timers;
 import dev.vedette.store.state.session.Session;
@@ -32,6 +33,8 @@ public final class Pauses {
 
     private record Pause(long untilMillis, boolean all) {}
 
+    private static final Set<String> BLOCKING_POPS = Set.of("blpop", "brpop", "blmpop", "bzpopmin", "bzpopmax", "bzmpop");
+
     private final ServerClock clock;
     private final ClientRegistry clients;
     private final Map<Purpose, Pause> pauses = new EnumMap<>(Purpose.class);
@@ -40,6 +43,7 @@ public final class Pauses {
     private long untilMillis;
 
     private boolean all;
+    private boolean popsPaused;
     private boolean promoting;
 
     Pauses(ServerClock clock, ClientRegistry clients) {
@@ -67,6 +71,24 @@ public final class Pauses {
     public void setPromoting(boolean value) {
         promoting = value;
         if (!value) {
+            resumeClients();
+        }
+    }
+
+    /** Returns whether the client's current or last command is a blocking pop, which leaves no copy on the server. */
+    public static boolean pops(Session client) {
+        return BLOCKING_POPS.contains(client.lastCommand);
+    }
+
+    public boolean postponesPop(Session client) {
+        return popsPaused && pops(client);
+    }
+
+    /** Pauses or resumes only the blocking pops, independently of the other pauses. */
+    public void pausePops(boolean paused) {
+        boolean ends = popsPaused && !paused;
+        popsPaused = paused;
+        if (ends) {
             resumeClients();
         }
     }

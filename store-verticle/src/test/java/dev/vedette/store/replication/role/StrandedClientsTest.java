@@ -97,10 +97,25 @@ class StrandedClientsTest {
         MemoryClient blocked = client("XGROUP CREATE s g $ MKSTREAM", command);
         MemoryClient idle = client();
         beginFailover();
+        server.advance(PlannedFailover.WORKERS_MILLIS);
         MemoryClient paused = client("SET k v");
         endFailover();
         assertNull(idle.command("SET", "k", "v"));
         List.of(blocked, paused, idle).forEach(StrandedClientsTest::assertClosedWithoutReply);
+    }
+
+    @Test
+    void popsStopBeforeOtherWritesAndResumeAfterAnAbort() {
+        hello(1, OLD);
+        MemoryClient worker = client("LPUSH q a b", "BRPOP q 0");
+        beginFailover();
+        replicaAt(server.store.dataset.changes.offset());
+        assertNull(worker.command("BRPOP", "q", "0"));
+        assertEquals(new Reply.Int(1), client().command("HSET", "unacked", "a", "a"));
+        client("FAILOVER ABORT");
+        assertEquals(1, worker.all().size());
+        server.advance(HOUR);
+        assertFalse(server.store.clients.pauses.isActive());
     }
 
     @Test
