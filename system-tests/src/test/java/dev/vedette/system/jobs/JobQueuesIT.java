@@ -42,7 +42,8 @@ class JobQueuesIT {
     @ParameterizedTest
     @MethodSource("modes")
     void noJobIsLostAndNoClientStaysBehind(Deployment.Mode mode, @TempDir Path directory) throws Exception {
-        try (Deployment deployment = new Deployment(mode, directory)) {
+        try (Deployment deployment = new Deployment(mode, directory);
+                AutoCloseable _ = () -> queues.forEach(JobQueue::close)) {
             deployment.start();
             deployment.awaitHealthy();
             queues.add(LettuceQueue.start(deployment));
@@ -56,8 +57,6 @@ class JobQueuesIT {
             for (JobQueue queue : queues) {
                 checkJobs(queue);
             }
-        } finally {
-            queues.forEach(JobQueue::close);
         }
     }
 

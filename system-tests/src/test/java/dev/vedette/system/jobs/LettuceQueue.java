@@ -102,7 +102,7 @@ final class LettuceQueue implements JobQueue {
     public void close() {
         stopAdding();
         threads.shutdownNow();
-        client.shutdown();
+        client.shutdownAsync(); // the blocking variant can hang while a cluster client reconnects
     }
 
     @Override

@@ -163,8 +163,10 @@ public final class PlannedFailover {
     private void stopWorkers() {
         Applications applications = roles.applications();
         pauses.pausePops(true);
-        applications.disconnect(client -> client.isBlocked() && Pauses.pops(client) && !client.options.followsRedirects);
-        asking = instance.clock.after(WORKERS_MILLIS, () -> applications.dispatcher().scripts().afterwards(this::pauseWrites));
+        applications.disconnect(
+                client -> client.isBlocked() && Pauses.pops(client) && !client.options.followsRedirects);
+        asking = instance.clock.after(
+                WORKERS_MILLIS, () -> applications.dispatcher().scripts().afterwards(this::pauseWrites));
     }
 
     private void pauseWrites() {

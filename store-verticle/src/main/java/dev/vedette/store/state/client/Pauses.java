@@ -1,6 +1,5 @@
 package dev.vedette.store.state.client;
 
-import java.util.Set;
 import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.instance.Timers;
 import dev.vedette.store.state.session.Session;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,8 @@ public final class Pauses {
 
     private record Pause(long untilMillis, boolean all) {}
 
-    private static final Set<String> BLOCKING_POPS = Set.of("blpop", "brpop", "blmpop", "bzpopmin", "bzpopmax", "bzmpop");
+    private static final Set<String> BLOCKING_POPS =
+            Set.of("blpop", "brpop", "blmpop", "bzpopmin", "bzpopmax", "bzmpop");
 
     private final ServerClock clock;
     private final ClientRegistry clients;
