@@ -75,6 +75,10 @@ abstract class Deployment {
     }
 
     boolean isInSync(Machine server) {
+        if (!world.writeQuorum) {
+            return server.store().servedShard() != null
+                    || server.store().replication().isLinked();
+        }
         Shard shard = world.ledger.map == null
                 ? null
                 : world.ledger.map.shardOf(server.agent().nodeId());

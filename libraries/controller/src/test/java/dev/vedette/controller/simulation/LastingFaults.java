@@ -42,7 +42,11 @@ final class LastingFaults {
         breakDisks(observer.world(), shard);
         observer.world().run(REACTION_MS);
         observer.requireFailovers(0);
-        observer.expect(!observer.deployment().advice(0).contains(""), "no status is ok");
+        List<String> advice = observer.deployment().advice(0);
+        // In a cluster, a replica that does not vote receives no report on its master's disk.
+        boolean reported =
+                observer.deployment().setup.sharded() ? !String.join("", advice).isEmpty() : !advice.contains("");
+        observer.expect(reported, "the status reports the fault");
         observer.heal();
     }
 

@@ -98,6 +98,7 @@ final class Ledger {
     void replied(Shard shard, int slot, History shown, History confirmedBefore, long arrivedMs) {
         writtenMs[slot] = Math.max(writtenMs[slot], arrivedMs);
         if (waived
+                || !world.writeQuorum
                 || shard.epoch() < forcedEpochs.getOrDefault(shard.id(), 0L)
                 || !map.shards().containsKey(shard.id())) {
             return;

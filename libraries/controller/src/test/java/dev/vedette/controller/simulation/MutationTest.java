@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -62,8 +63,7 @@ class MutationTest {
             Class<?> runner = scripted ? Scenario.class : Simulation.class;
             String failure = "AssertionError: " + (scripted ? "" : mutation.invariant);
             Method run = loader.loadClass(runner.getName()).getMethod("runSeed", long.class);
-            for (int i = 0; i < (scripted ? ControllerSimulationTest.DEFAULT_SEEDS : SEEDS); i++) {
-                long seed = i == 0 ? mutation.firstSeed : i;
+            for (long seed : seeds(mutation.firstSeed, scripted)) {
                 try {
                     run.invoke(null, seed);
                 } catch (InvocationTargetException failed) {
@@ -77,6 +77,16 @@ class MutationTest {
             }
         }
         throw new AssertionError("No seed fails without this safeguard: " + mutation.name);
+    }
+
+    /** Returns the seeds to try, starting with the given one and the others of its scenario. */
+    private static long[] seeds(long first, boolean scripted) {
+        int count = scripted ? ControllerSimulationTest.DEFAULT_SEEDS : SEEDS;
+        LongStream likely = scripted
+                ? LongStream.range(first, count)
+                        .filter(seed -> Scenario.of(seed).equals(Scenario.of(first)))
+                : LongStream.of(first);
+        return LongStream.concat(likely, LongStream.range(0, count)).distinct().toArray();
     }
 
     /** Shares all classes except Vedette's with the test. */

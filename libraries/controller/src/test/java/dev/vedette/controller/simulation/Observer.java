@@ -40,7 +40,9 @@ record Observer(World world, Deployment deployment) {
             world.run(THINK_MS);
             if (!written.equals(before)
                     && world.await(
-                            CLIENT_TIMEOUT_MS, () -> world.ledger.confirmed(0).startsWith(written))) {
+                            CLIENT_TIMEOUT_MS,
+                            () -> !world.writeQuorum
+                                    || world.ledger.confirmed(0).startsWith(written))) {
                 writes++;
             }
         }

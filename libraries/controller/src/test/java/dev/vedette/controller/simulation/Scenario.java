@@ -31,6 +31,15 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
         running("one replica is slow", SPARE_COPY, Slowness::oneReplica),
         running("the preferred replica lags", SPARE_COPY, LaggingSuccessor::run),
         new Scenario("a slot moves key by key", Setup::sharded, KeyByKeyMoves::run),
+        running("the master's disk fails", SPARE_COPY, LastingFaults::mastersDisk),
+        running("all disks fail", _ -> true, LastingFaults::allDisks),
+        withoutWriteQuorum("the master's disk fails", LastingFaults::mastersDisk),
+        withoutWriteQuorum("all disks fail", LastingFaults::allDisks),
+        withoutWriteQuorum("all fsyncs are slow", Slowness::allFsyncs),
+        running("a distant replica never counts", SPARE_COPY, Slowness::distantReplica),
+        new Scenario("an isolated master gets a read", _ -> true, Confirmations::isolatedMasterServesNoRead),
+        running("the master's fsyncs are slow", Setup::fsyncAlways, Confirmations::masterWaitsForItsOwnFsync),
+        running("a displaced replica returns", SPARE_COPY.negate(), Confirmations::displacedReplicaReturns),
     };
 
     /** Returns a scenario that starts with a healthy deployment under load. */
@@ -41,6 +50,14 @@ public record Scenario(String name, Predicate<Setup> fits, Consumer<Deployment> 
             deployment.requireAllInSync();
             deployment.world.run(deployment.world.random.nextInt(1000, 4000));
             script.accept(new Observer(deployment.world, deployment));
+        });
+    }
+
+    private static Scenario withoutWriteQuorum(String name, Consumer<Observer> script) {
+        Scenario scenario = running(name + " without a write quorum", Setup::sharded, script);
+        return new Scenario(scenario.name, scenario.fits, deployment -> {
+            deployment.world.writeQuorum = false;
+            scenario.script.accept(deployment);
         });
     }
 

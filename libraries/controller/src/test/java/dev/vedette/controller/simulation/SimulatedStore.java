@@ -220,7 +220,7 @@ final class SimulatedStore implements Store, Store.Resources {
 
     @Override
     public WriteQuorum wantedQuorum() {
-        return WriteQuorum.MAJORITY;
+        return process.world.writeQuorum ? WriteQuorum.MAJORITY : WriteQuorum.OFF;
     }
 
     @Override

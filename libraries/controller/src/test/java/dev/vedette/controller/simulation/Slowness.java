@@ -31,6 +31,23 @@ final class Slowness {
         observer.heal();
     }
 
+    static void distantReplica(Observer observer) {
+        World world = observer.world();
+        Deployment deployment = observer.deployment();
+        long healthy = observer.writeFor(SAMPLE_MS);
+        Machine distant = world.any(observer.replicas());
+        distant.priority = 1;
+        distant.store().quorumMember = false;
+        world.require("the replica leaves the in-sync set", () -> !deployment.isInSync(distant));
+        observer.expect(!world.await(8000, () -> deployment.isInSync(distant)), "the replica stays out");
+        distant.lagMs = lagMs(world);
+        observer.expect(2 * observer.writeFor(SAMPLE_MS) >= healthy, "the replica delays no write");
+        Machine master = observer.master();
+        master.crash();
+        world.require("the master is replaced", () -> !observer.master().equals(master));
+        observer.expect(!observer.master().equals(distant), "the replica is not promoted");
+    }
+
     /** The master needs a quorum, so it must keep slow replicas. */
     static void allReplicas(Observer observer) {
         observer.replicas().forEach(replica -> replica.lagMs = lagMs(observer.world()));

@@ -44,6 +44,9 @@ final class World {
     long nowMs;
     int lossPercent;
 
+    /** False for a cluster that replicates asynchronously, and so may lose writes in a failover. */
+    boolean writeQuorum = true;
+
     /** The feature level that the voters claim to support. */
     int featureLevel = FeatureLevel.LATEST;
 
