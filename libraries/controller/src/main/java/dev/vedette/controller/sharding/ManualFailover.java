@@ -99,6 +99,9 @@ final class ManualFailover {
             return Future.failedFuture("This replica is not in the in-sync set and may lack confirmed writes."
                     + " Choose another replica, or run CLUSTER RECOVER-SHARD if no in-sync copy is left");
         }
+        if (map.writeQuorum().enabled() && !self.isQuorumMember()) {
+            return Future.failedFuture("This replica has write-quorum-member no, so it cannot be promoted");
+        }
         Attempt attempt = new Attempt(mode, shard);
         if (mode == FailoverMode.DEFAULT) {
             node.platform().info("Manual failover user request accepted.");
