@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,10 @@ final class SimulatedNode implements ClusterNode {
                         stub(Store.Replication.class, Map.of("portOf", port)),
                         "replies",
                         stub(Store.Replies.class, Map.of()),
+                        "resources",
+                        stub(Store.Resources.class, Map.of("shortages", Set.of())),
+                        "isQuorumMember",
+                        true,
                         "replid",
                         "f".repeat(40),
                         "isSharded",

@@ -72,9 +72,12 @@ class HalfFailuresIT {
         write(master, "replicated");
         Eventually.equal("the replica's keys", send(master, "DBSIZE"), () -> send(distant, "DBSIZE"));
         assertEquals("2", master.info("replication", "quorum_in_sync_count"));
-        if (deployment.isCluster()) { try (TestClient operator = distant.connect()) {
-assertTrue(operator.call("CLUSTER", "FAILOVER").toString().contains("write-quorum-member no")); } }
-send(distant, "CONFIG SET write-quorum-member yes");
+        if (deployment.isCluster()) {
+            try (TestClient operator = distant.connect()) {
+                assertTrue(operator.call("CLUSTER", "FAILOVER").toString().contains("write-quorum-member no"));
+            }
+        }
+        send(distant, "CONFIG SET write-quorum-member yes");
         deployment.awaitHealthy();
     }
 
