@@ -85,7 +85,8 @@ final class SimulatedCluster implements AutoCloseable {
     /** Runs the action on the nodes' event loop, and waits for its result. */
     <T> T await(Supplier<Future<T>> action) {
         Promise<T> result = Promise.promise();
-        context.runOnContext(v -> Future.succeededFuture().compose(_ -> action.get()).onComplete(result));
+        context.runOnContext(
+                v -> Future.succeededFuture().compose(_ -> action.get()).onComplete(result));
         return result.future().await();
     }
 
