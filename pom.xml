@@ -37,7 +37,13 @@
     <module>libraries/config</module>
     <module>libraries/commands</module>
     <module>libraries/acl</module>
+    <module>libraries/machine</module>
+    <module>libraries/keyspace</module>
+    <module>libraries/lua</module>
+    <module>libraries/client</module>
     <module>store-verticle</module>
+    <module>extensions/json</module>
+    <module>extensions/probabilistic</module>
     <module>replication-verticle</module>
     <module>sentinel-verticle</module>
     <module>web-console</module>
@@ -105,6 +111,12 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-acl</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-machine</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-keyspace</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-lua</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><version>${project.version}</version></dependency>

@@ -28,14 +28,15 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-acl</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-machine</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-keyspace</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-lua</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <!-- XXH3, for DIGEST and XADD IDMPAUTO. -->
     <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
     <!-- For JSON documents: the streaming parser, and regular expressions that match in linear time. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
-    <!-- Lua 5.1 as a C library, for scripts; nothing but the library itself. -->
-    <dependency><groupId>party.iroiro.luajava</groupId><artifactId>lua51-platform</artifactId><classifier>natives-desktop</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

@@ -1,7 +1,7 @@
 package dev.vedette.bench;
 
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Keyspace;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -32,7 +32,8 @@ class DirectionsTest {
     private static final String REPLICATION = "dev.vedette.replication..";
     private static final String SENTINEL = "dev.vedette.sentinel..";
     private static final String CONSOLE = "dev.vedette.console..";
-    private static final String LIBRARIES = "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl]..";
+    private static final String LIBRARIES =
+            "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client]..";
     private static final String LAUNCHER = "dev.vedette.launcher..";
     private static final String TOOLS = "dev.vedette.tools..";
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
@@ -94,9 +95,10 @@ class DirectionsTest {
     @ArchTest
     static final ArchRule valuesKnowNoClient = noClasses()
             .that()
-            .resideInAPackage("dev.vedette.store.keyspace..")
+            .resideInAPackage("dev.vedette.keyspace..")
             .should()
             .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("io.vertx..", "io.netty..", LIBRARIES)
+                    .and(not(resideInAPackage("dev.vedette.[keyspace|machine]..")))
                     .and(DescribedPredicate.not(JavaClass.Predicates.belongToAnyOf(Decimals.class, HashSlot.class))));
 
     // ------------------------------------------------------------------ inside the others

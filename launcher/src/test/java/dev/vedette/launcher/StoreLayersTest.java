@@ -30,7 +30,6 @@ class StoreLayersTest {
             "type",
             "command",
             "state",
-            "keyspace",
             "platform",
             "config");
 

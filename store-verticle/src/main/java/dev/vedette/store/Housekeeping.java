@@ -1,6 +1,6 @@
 package dev.vedette.store;
 
-import dev.vedette.store.keyspace.ExpiryMode;
+import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.platform.heap.CompactionPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

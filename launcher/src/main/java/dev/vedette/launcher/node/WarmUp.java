@@ -1,9 +1,9 @@
 package dev.vedette.launcher.node;
 
 import dev.vedette.launcher.log.NodeLog;
+import dev.vedette.machine.ProcessLimits;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.platform.machine.ProcessLimits;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

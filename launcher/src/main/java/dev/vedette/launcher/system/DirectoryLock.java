@@ -1,6 +1,6 @@
 package dev.vedette.launcher.system;
 
-import dev.vedette.store.platform.machine.SystemCall;
+import dev.vedette.machine.SystemCall;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import java.lang.foreign.Arena;

@@ -1,9 +1,9 @@
 package dev.vedette.launcher.toolhost;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import dev.vedette.keyspace.ContentDigest;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.ContentDigest;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.host.KeyState;

@@ -1,8 +1,8 @@
 package dev.vedette.launcher.toolhost;
 
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.OpaqueValue;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.persistence.snapshot.ModuleRecords;
 import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.syntax.ByteText;

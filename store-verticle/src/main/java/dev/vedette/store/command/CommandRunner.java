@@ -6,7 +6,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeyPositions;
-import dev.vedette.store.keyspace.ExpiryMode;
+import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Tracking;
 import dev.vedette.store.state.dataset.Dataset;

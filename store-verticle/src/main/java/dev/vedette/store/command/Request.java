@@ -2,7 +2,7 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.keyspace.Entries;
+import dev.vedette.keyspace.Entries;
 import dev.vedette.store.state.session.Doubles;
 import dev.vedette.store.state.session.Replies;
 

@@ -1,8 +1,8 @@
 package dev.vedette.store.connection;
 
+import dev.vedette.machine.Jars;
+import dev.vedette.machine.ProcessLimits;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.platform.machine.Jars;
-import dev.vedette.store.platform.machine.ProcessLimits;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.instance.Instance;
 import java.lang.System.Logger.Level;

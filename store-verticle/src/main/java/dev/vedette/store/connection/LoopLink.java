@@ -1,10 +1,10 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.commands.CommandTable;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.feed.Lookahead;
 import dev.vedette.store.command.feed.ParsedRead;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.platform.thread.Doorbell;
 import dev.vedette.store.platform.thread.Mailbox;
 import io.netty.channel.Channel;

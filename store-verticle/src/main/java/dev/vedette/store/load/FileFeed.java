@@ -1,9 +1,9 @@
 package dev.vedette.store.load;
 
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.FailedCommand;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
 import java.util.Arrays;

@@ -1,5 +1,5 @@
 /**
- * Access to the OS, the JVM and native libraries: limits, the heap, threads, collation and Lua.
+ * Access to the OS, the JVM and native libraries: the heap, threads and collation.
  */
 @ApiStatus.Internal
 @NullMarked

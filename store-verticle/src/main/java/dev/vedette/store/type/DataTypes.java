@@ -1,12 +1,12 @@
 package dev.vedette.store.type;
 
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.keyspace.OpaqueValue;
-import dev.vedette.store.keyspace.PackableValue;
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.type.bloom.BloomType;
 import dev.vedette.store.type.countmin.CountMinType;

@@ -1,8 +1,8 @@
 package dev.vedette.store.type;
 
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.OpaqueValue;
-import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.type.spi.DataType;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.vedette.store.type;
 
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.OpaqueValue;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.hash.HashLoader;
 import dev.vedette.store.type.list.ListLoader;
 import dev.vedette.store.type.set.SetLoader;

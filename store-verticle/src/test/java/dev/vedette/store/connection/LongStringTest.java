@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Entries;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.feed.CommandFeed;
 import dev.vedette.store.command.feed.RequestParser;
 import dev.vedette.store.command.feed.RequestParser.Found;
-import dev.vedette.store.keyspace.Entries;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespEncoder;
 import java.nio.charset.StandardCharsets;

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.StringValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.OpaqueValue;
-import dev.vedette.store.keyspace.StringValue;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.spi.DataType;
 import dev.vedette.store.type.spi.ModuleType;
 import dev.vedette.wire.rdb.ModuleReader;

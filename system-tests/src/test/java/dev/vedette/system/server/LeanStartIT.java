@@ -3,7 +3,7 @@ package dev.vedette.system.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.store.platform.machine.ProcessLimits;
+import dev.vedette.machine.ProcessLimits;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.RunningProgram;

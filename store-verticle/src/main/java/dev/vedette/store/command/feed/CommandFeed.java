@@ -1,8 +1,8 @@
 package dev.vedette.store.command.feed;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
 import io.vertx.core.buffer.Buffer;

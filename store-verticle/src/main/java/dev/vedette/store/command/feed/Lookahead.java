@@ -2,12 +2,12 @@ package dev.vedette.store.command.feed;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandTable;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.ElementGroup;
+import dev.vedette.keyspace.KeyHash;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.ElementGroup;
-import dev.vedette.store.keyspace.KeyHash;
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueType;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.vedette.store.command.feed;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.keyspace.StringValue;
+import dev.vedette.keyspace.StringValue;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Words;
 import java.util.Arrays;

@@ -13,13 +13,13 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Access;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Access;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.persistence.snapshot.EntryPayloads;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.instance.Instance;

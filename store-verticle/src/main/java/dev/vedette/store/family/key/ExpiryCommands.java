@@ -10,10 +10,10 @@ import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.NotifyClass;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -6,12 +6,12 @@ import static dev.vedette.commands.CommandFlag.READONLY;
 import static dev.vedette.commands.CommandFlag.TOUCHES_ARBITRARY_KEYS;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.ScanOptions;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.ExpiryMode;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.syntax.Glob;
 import java.util.ArrayList;

@@ -16,11 +16,11 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.store.type.set.SetValue;

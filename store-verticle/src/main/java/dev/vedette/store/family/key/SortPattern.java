@@ -1,7 +1,7 @@
 package dev.vedette.store.family.key;
 
+import dev.vedette.keyspace.Entries;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.resp.HashSlot;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.vedette.store.family.key;
 
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.platform.collation.Collation;
 import dev.vedette.store.platform.collation.ServerCollation;
 import dev.vedette.store.state.session.Doubles;

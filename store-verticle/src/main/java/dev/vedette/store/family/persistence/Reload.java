@@ -3,12 +3,12 @@ package dev.vedette.store.family.persistence;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.PendingReply;
 import dev.vedette.store.family.scripting.Scripting;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.persistence.snapshot.DumpLoader;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Outcome;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Purpose;

@@ -1,7 +1,7 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaError;
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaError;
 import java.lang.foreign.MemorySegment;
 
 /** Reads the arguments of library functions, and reports wrong types in the words of Lua's standard library. */

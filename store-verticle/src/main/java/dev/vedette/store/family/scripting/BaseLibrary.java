@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaCompiler;
-import dev.vedette.store.platform.lua.LuaError;
-import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaCompiler;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaState;
 
 /** Replaces {@code unpack} and {@code loadstring}, whose C versions are not memory-safe, and provides checks for sandbox.lua. */
 final class BaseLibrary {

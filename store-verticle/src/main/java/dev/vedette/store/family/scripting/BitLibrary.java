@@ -1,8 +1,8 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaError;
-import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaState;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntBinaryOperator;
 

@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaError;
-import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaState;
 import dev.vedette.store.state.session.Doubles;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

@@ -15,11 +15,11 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.gate.ReplyGate.Verdict;

@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaState;
 import dev.vedette.store.family.scripting.JsonSettings.Setting;
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaError;
-import dev.vedette.store.platform.lua.LuaState;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.platform.lua.Lua;
+import dev.vedette.lua.Lua;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 

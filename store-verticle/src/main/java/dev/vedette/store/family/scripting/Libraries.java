@@ -1,8 +1,8 @@
 package dev.vedette.store.family.scripting;
 
+import dev.vedette.lua.LuaState;
+import dev.vedette.lua.LuaUnavailableException;
 import dev.vedette.store.family.scripting.Library.BadLibraryException;
-import dev.vedette.store.platform.lua.LuaState;
-import dev.vedette.store.platform.lua.LuaUnavailableException;
 import dev.vedette.store.state.disk.PersistenceState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

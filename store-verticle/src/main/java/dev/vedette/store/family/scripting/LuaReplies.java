@@ -1,7 +1,7 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaState;
 import dev.vedette.store.state.session.Doubles;
 import dev.vedette.store.state.session.Replies;
 import java.nio.charset.StandardCharsets;

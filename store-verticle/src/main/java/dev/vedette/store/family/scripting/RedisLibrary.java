@@ -1,10 +1,10 @@
 package dev.vedette.store.family.scripting;
 
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaBuffer;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaState;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaBuffer;
-import dev.vedette.store.platform.lua.LuaError;
-import dev.vedette.store.platform.lua.LuaState;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
 

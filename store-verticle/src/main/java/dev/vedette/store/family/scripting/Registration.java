@@ -1,8 +1,8 @@
 package dev.vedette.store.family.scripting;
 
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaError;
 import dev.vedette.store.family.scripting.Library.BadLibraryException;
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaError;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

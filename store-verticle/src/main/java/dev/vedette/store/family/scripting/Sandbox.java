@@ -2,9 +2,9 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
 import dev.vedette.file.Resources;
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaState;
-import dev.vedette.store.platform.lua.LuaState.Outcome;
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaState;
+import dev.vedette.lua.LuaState.Outcome;
 import dev.vedette.store.state.memory.MemoryUse;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.platform.lua.LuaUnavailableException;
+import dev.vedette.lua.LuaUnavailableException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;

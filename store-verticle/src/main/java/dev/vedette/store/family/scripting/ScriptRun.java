@@ -1,7 +1,7 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.lua.LuaState;
 import dev.vedette.store.state.session.Session;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;

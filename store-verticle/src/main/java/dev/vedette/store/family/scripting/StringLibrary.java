@@ -1,9 +1,9 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaBuffer;
-import dev.vedette.store.platform.lua.LuaError;
-import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaBuffer;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaState;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 

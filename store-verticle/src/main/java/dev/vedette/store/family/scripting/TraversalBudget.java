@@ -1,7 +1,7 @@
 package dev.vedette.store.family.scripting;
 
-import dev.vedette.store.platform.lua.LuaError;
-import dev.vedette.store.platform.lua.LuaState;
+import dev.vedette.lua.LuaError;
+import dev.vedette.lua.LuaState;
 
 /**
  * Bounds the work of serializing or parsing one nested value. Tables that share or contain each other can expand

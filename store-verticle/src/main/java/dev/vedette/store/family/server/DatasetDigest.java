@@ -1,10 +1,10 @@
 package dev.vedette.store.family.server;
 
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.store.state.session.Doubles;
 import dev.vedette.syntax.Decimals;
 import java.nio.charset.StandardCharsets;

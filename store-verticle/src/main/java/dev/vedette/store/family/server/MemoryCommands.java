@@ -6,13 +6,13 @@ import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.scripting.Scripting;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.platform.heap.HeapCompaction;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;

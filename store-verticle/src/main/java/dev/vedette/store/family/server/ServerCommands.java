@@ -11,9 +11,9 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.DatabaseUse;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Database;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.wire.resp.RedisVersion;

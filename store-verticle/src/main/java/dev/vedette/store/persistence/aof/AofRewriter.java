@@ -4,8 +4,8 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.file.FileErrors;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.persistence.snapshot.BaseFile;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.state.change.ChangeStream;

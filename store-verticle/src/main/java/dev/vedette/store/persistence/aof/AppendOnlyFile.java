@@ -3,8 +3,8 @@ package dev.vedette.store.persistence.aof;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.file.FileErrors;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.store.state.change.ReplicationState;

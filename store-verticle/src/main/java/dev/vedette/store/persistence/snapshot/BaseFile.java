@@ -1,7 +1,7 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.disk.PersistenceState;
 import java.io.IOException;
 import java.nio.file.Files;

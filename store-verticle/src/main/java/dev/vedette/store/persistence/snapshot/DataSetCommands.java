@@ -1,7 +1,7 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.store.type.spi.CommandWriter;
 import dev.vedette.syntax.Decimals;

@@ -1,11 +1,11 @@
 package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.bus.local.SnapshotContents;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.keyspace.ModuleKeys;
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueFeature;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.ModuleKeys;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueFeature;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
 import java.util.EnumMap;

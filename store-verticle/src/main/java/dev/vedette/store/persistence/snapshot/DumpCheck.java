@@ -2,12 +2,12 @@ package dev.vedette.store.persistence.snapshot;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.KeyHash;
+import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.Value;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.KeyHash;
-import dev.vedette.store.keyspace.PackableValue;
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.platform.machine.MemoryBounds;
 import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.wire.rdb.ModuleRecord;
 import dev.vedette.wire.rdb.RdbMeta;

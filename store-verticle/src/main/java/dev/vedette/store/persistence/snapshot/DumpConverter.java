@@ -1,8 +1,8 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.syntax.ByteText;

@@ -2,9 +2,9 @@ package dev.vedette.store.persistence.snapshot;
 
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.platform.machine.MemoryBounds;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.wire.rdb.RdbReader;

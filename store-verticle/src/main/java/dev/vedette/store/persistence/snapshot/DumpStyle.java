@@ -1,8 +1,8 @@
 package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.bus.local.SnapshotContents;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.wire.rdb.RdbSink;
 import dev.vedette.wire.rdb.RdbVersion;

@@ -1,7 +1,7 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.platform.machine.MemoryBounds;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.rdb.RdbSource;

@@ -1,8 +1,8 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.hash.HashType;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.rdb.DataFeature;

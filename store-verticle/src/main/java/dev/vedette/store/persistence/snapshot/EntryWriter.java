@@ -1,8 +1,8 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.keyspace.Access;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.Access;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.wire.rdb.DataFeature;

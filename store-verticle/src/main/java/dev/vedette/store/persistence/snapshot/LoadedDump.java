@@ -1,6 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.keyspace.Keyspace;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

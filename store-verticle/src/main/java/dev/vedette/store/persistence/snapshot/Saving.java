@@ -4,10 +4,10 @@ import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.SavePoint;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.disk.PersistenceState;
 import java.io.IOException;
 import java.io.UncheckedIOException;

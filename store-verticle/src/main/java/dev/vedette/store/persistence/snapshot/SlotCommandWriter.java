@@ -1,8 +1,8 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.StringValue;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.StringValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.resp.HashSlot;
 import java.io.IOException;

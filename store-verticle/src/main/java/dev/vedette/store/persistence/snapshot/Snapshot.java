@@ -1,9 +1,9 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.keyspace.HeldEntries;
-import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.keyspace.KeyspaceSnapshot;
-import dev.vedette.store.keyspace.SegmentVisitor;
+import dev.vedette.keyspace.HeldEntries;
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.KeyspaceSnapshot;
+import dev.vedette.keyspace.SegmentVisitor;
 import dev.vedette.store.platform.thread.BackgroundPace;
 import dev.vedette.store.platform.thread.Scheduling;
 import dev.vedette.wire.rdb.RdbSink;

@@ -1,6 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.KeyHash;
 import dev.vedette.wire.rdb.RdbFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

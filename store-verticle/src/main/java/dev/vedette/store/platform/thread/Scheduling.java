@@ -3,8 +3,8 @@ package dev.vedette.store.platform.thread;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import dev.vedette.store.platform.machine.NativeAccess;
-import dev.vedette.store.platform.machine.SystemCall;
+import dev.vedette.machine.NativeAccess;
+import dev.vedette.machine.SystemCall;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 

@@ -2,12 +2,12 @@ package dev.vedette.store.replication.role;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.KeyPositions;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.ExpiryMode;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.ExpiryMode;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.WatchedKey;

@@ -1,6 +1,6 @@
 package dev.vedette.store.sharding.migration;
 
-import dev.vedette.store.keyspace.Database;
+import dev.vedette.keyspace.Database;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.topology.migration.SlotCustody;

@@ -2,9 +2,9 @@ package dev.vedette.store.sharding.migration;
 
 import dev.vedette.commands.CommandTable;
 import dev.vedette.controller.agent.ControlAgent;
+import dev.vedette.keyspace.Database;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
-import dev.vedette.store.keyspace.Database;
 import dev.vedette.store.persistence.snapshot.Saving;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.state.client.ClientState;

@@ -1,8 +1,8 @@
 package dev.vedette.store.state.client;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Entries;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.WatchList;

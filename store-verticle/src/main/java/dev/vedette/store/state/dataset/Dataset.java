@@ -1,6 +1,6 @@
 package dev.vedette.store.state.dataset;
 
-import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.state.change.AckRequests;
 import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.store.state.change.ControlState;

@@ -1,6 +1,6 @@
 package dev.vedette.store.state.dataset;
 
-import dev.vedette.store.keyspace.NotifyClass;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.state.client.PubSub;
 import dev.vedette.syntax.ByteText;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.vedette.store.state.dataset;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.KeyspaceListener;
-import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.KeyspaceListener;
+import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.store.state.client.KeyWaits;
 import dev.vedette.store.state.client.PubSub;

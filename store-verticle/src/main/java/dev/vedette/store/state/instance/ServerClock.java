@@ -1,6 +1,6 @@
 package dev.vedette.store.state.instance;
 
-import dev.vedette.store.keyspace.Keyspace;
+import dev.vedette.keyspace.Keyspace;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 

@@ -1,10 +1,10 @@
 package dev.vedette.store.state.instance;
 
+import dev.vedette.keyspace.EvictionPolicy;
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.config.OutputLimits;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.EvictionPolicy;
-import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.keyspace.NotifyClass;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package dev.vedette.store.state.memory;
 
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.EvictionPool;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.EvictionPool;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;

@@ -1,6 +1,6 @@
 package dev.vedette.store.state.memory;
 
-import dev.vedette.store.platform.machine.MemoryBounds;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.state.instance.ServerClock;
 import java.lang.System.Logger.Level;
 

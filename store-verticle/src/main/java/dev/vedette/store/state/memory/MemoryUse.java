@@ -1,8 +1,8 @@
 package dev.vedette.store.state.memory;
 
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.platform.machine.MemoryBounds;
 import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientBytes;

@@ -1,6 +1,6 @@
 package dev.vedette.store.state.session;
 
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.KeyHash;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

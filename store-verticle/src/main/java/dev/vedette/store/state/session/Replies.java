@@ -1,7 +1,7 @@
 package dev.vedette.store.state.session;
 
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.StringValue;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.StringValue;
 import dev.vedette.syntax.Decimals;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -2,8 +2,8 @@ package dev.vedette.store.type.bloom;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.sketch.ChunkedFilter;
 import dev.vedette.store.type.sketch.Chunks;
 import dev.vedette.store.type.sketch.SketchFamily;

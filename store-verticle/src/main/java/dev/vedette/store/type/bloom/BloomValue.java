@@ -1,6 +1,6 @@
 package dev.vedette.store.type.bloom;
 
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.type.sketch.ChunkedFilter;
 import dev.vedette.store.type.sketch.MurmurHash;
 import dev.vedette.store.type.sketch.PagedBytes;

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.cuckoo;
 
 import dev.vedette.commands.Args;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.type.sketch.ChunkedFilter;
 import dev.vedette.store.type.sketch.MurmurHash;
 import dev.vedette.store.type.sketch.PagedBytes;

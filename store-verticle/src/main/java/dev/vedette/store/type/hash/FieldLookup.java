@@ -1,7 +1,7 @@
 package dev.vedette.store.type.hash;
 
+import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.ExpiryMode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.vedette.store.type.hash;
 
-import dev.vedette.store.keyspace.ValueFeature;
+import dev.vedette.keyspace.ValueFeature;
 import dev.vedette.store.type.sortedset.SortedSetValue;
 import dev.vedette.store.type.table.PackedTable;
 import java.nio.ByteBuffer;

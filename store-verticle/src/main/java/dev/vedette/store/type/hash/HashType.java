@@ -1,8 +1,8 @@
 package dev.vedette.store.type.hash;
 
+import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.PackableValue;
-import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.type.spi.CommandWriter;
 import dev.vedette.store.type.spi.DataType;

@@ -1,12 +1,12 @@
 package dev.vedette.store.type.hash;
 
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.ElementGroup;
-import dev.vedette.store.keyspace.KeyHash;
-import dev.vedette.store.keyspace.PackableValue;
-import dev.vedette.store.keyspace.ValueDigest;
-import dev.vedette.store.keyspace.ValueFeature;
-import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.ElementGroup;
+import dev.vedette.keyspace.KeyHash;
+import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueFeature;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.type.table.Bucket;
 import dev.vedette.store.type.table.PackedTable;
 import dev.vedette.store.type.table.PairVisitor;

@@ -1,6 +1,6 @@
 package dev.vedette.store.type.json;
 
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.KeyHash;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

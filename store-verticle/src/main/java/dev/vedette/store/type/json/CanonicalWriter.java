@@ -2,7 +2,7 @@ package dev.vedette.store.type.json;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.KeyHash;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;

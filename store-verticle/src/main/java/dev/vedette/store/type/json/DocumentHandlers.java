@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.keyspace.NotifyClass;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.type.json.CanonicalWriter.Parsed;
 import dev.vedette.store.type.json.Selector.Segment;
 import java.util.LinkedHashMap;

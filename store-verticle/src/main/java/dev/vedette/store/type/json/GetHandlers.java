@@ -2,7 +2,7 @@ package dev.vedette.store.type.json;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.keyspace.Entries;
+import dev.vedette.keyspace.Entries;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.keyspace.OpaqueValue;
 import dev.vedette.store.state.session.Replies;
 import java.util.Arrays;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.vedette.store.type.json;
 
 import dev.vedette.commands.Errors;
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueDigest;
-import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.vedette.store.type.json;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.KeyHash;
 import java.util.Arrays;
 
 /** A scalar or a small container, as a range of canonical text. Also represents a member name, with its quotes. */

@@ -8,10 +8,10 @@ import static dev.vedette.commands.KeySpec.range;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.state.session.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.list;
 
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.spi.ValueLoader;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

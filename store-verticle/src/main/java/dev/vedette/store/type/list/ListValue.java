@@ -1,8 +1,8 @@
 package dev.vedette.store.type.list;
 
-import dev.vedette.store.keyspace.PackableValue;
-import dev.vedette.store.keyspace.ValueDigest;
-import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueType;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package dev.vedette.store.type.set;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.state.session.Replies;
 import java.util.Arrays;
 import java.util.Comparator;

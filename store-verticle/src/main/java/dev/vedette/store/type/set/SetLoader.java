@@ -1,7 +1,7 @@
 package dev.vedette.store.type.set;
 
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.spi.ValueLoader;
 import dev.vedette.wire.rdb.RdbFormatException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.vedette.store.type.sketch;
 
-import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueDigest;
 import java.util.List;
 
 /** A filter that SCANDUMP serializes as a header, followed by the arrays of its sub-filters. */

@@ -1,6 +1,6 @@
 package dev.vedette.store.type.sketch;
 
-import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;

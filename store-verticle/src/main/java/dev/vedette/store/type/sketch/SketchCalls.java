@@ -1,11 +1,11 @@
 package dev.vedette.store.type.sketch;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Propagation;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.syntax.ByteText;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.sketch;
 
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.spi.ModuleType;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;

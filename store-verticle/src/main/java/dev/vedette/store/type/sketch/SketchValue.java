@@ -1,7 +1,7 @@
 package dev.vedette.store.type.sketch;
 
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.wire.rdb.ModuleWriter;
 import java.io.IOException;
 

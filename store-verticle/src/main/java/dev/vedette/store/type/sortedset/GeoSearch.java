@@ -2,8 +2,8 @@ package dev.vedette.store.type.sortedset;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.state.session.Replies;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.vedette.store.type.sortedset;
 
-import dev.vedette.store.keyspace.ElementGroup;
-import dev.vedette.store.keyspace.HashDirectory;
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.ElementGroup;
+import dev.vedette.keyspace.HashDirectory;
+import dev.vedette.keyspace.KeyHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

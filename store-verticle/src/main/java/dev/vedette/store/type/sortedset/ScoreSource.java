@@ -1,9 +1,9 @@
 package dev.vedette.store.type.sortedset;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.type.set.SetValue;
 import org.jspecify.annotations.Nullable;
 

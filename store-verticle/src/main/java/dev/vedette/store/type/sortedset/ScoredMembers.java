@@ -1,6 +1,6 @@
 package dev.vedette.store.type.sortedset;
 
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.KeyHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package dev.vedette.store.type.sortedset;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.NotifyClass;
-import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.state.session.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

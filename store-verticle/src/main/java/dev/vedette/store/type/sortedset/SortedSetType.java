@@ -1,8 +1,8 @@
 package dev.vedette.store.type.sortedset;
 
+import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.PackableValue;
-import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.type.spi.CommandWriter;
 import dev.vedette.store.type.spi.DataType;
 import dev.vedette.syntax.ByteText;

@@ -1,11 +1,11 @@
 package dev.vedette.store.type.sortedset;
 
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.ElementGroup;
-import dev.vedette.store.keyspace.KeyHash;
-import dev.vedette.store.keyspace.PackableValue;
-import dev.vedette.store.keyspace.ValueDigest;
-import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.ElementGroup;
+import dev.vedette.keyspace.KeyHash;
+import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueType;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

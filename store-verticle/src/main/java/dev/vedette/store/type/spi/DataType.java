@@ -1,8 +1,8 @@
 package dev.vedette.store.type.spi;
 
+import dev.vedette.keyspace.PackableValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.PackableValue;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;

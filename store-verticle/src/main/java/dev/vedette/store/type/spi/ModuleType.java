@@ -1,7 +1,7 @@
 package dev.vedette.store.type.spi;
 
-import dev.vedette.store.keyspace.OpaqueValue;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import dev.vedette.wire.rdb.RdbFormat;

@@ -1,6 +1,6 @@
 package dev.vedette.store.type.spi;
 
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.Value;
 import java.io.IOException;
 
 /**

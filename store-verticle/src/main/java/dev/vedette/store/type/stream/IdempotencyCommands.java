@@ -6,9 +6,9 @@ import static dev.vedette.store.type.stream.StreamCommands.stream;
 
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.ValueFeature;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.ValueFeature;
 import java.util.List;
 
 /** XCFGSET and XIDMPRECORD: change the state with which XADD detects duplicate messages. */

@@ -6,9 +6,9 @@ import static dev.vedette.store.type.stream.StreamCommands.stream;
 
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.NotifyClass;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

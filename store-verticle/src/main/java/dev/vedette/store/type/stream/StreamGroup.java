@@ -1,6 +1,6 @@
 package dev.vedette.store.type.stream;
 
-import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.vedette.store.type.stream;
 
-import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueDigest;
 
 /**
  * The ID of a stream entry: two unsigned 64-bit numbers.

@@ -1,6 +1,6 @@
 package dev.vedette.store.type.stream;
 
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.type.spi.ValueLoader;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.RdbIdempotence;

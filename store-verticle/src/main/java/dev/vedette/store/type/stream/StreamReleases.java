@@ -5,9 +5,9 @@ import static dev.vedette.commands.KeySpec.at;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.keyspace.ValueFeature;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.ValueFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.stream;
 
+import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.ValueType;
 import dev.vedette.store.type.spi.DataType;
 import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.rdb.RdbIdempotence;

@@ -1,9 +1,9 @@
 package dev.vedette.store.type.stream;
 
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueDigest;
-import dev.vedette.store.keyspace.ValueFeature;
-import dev.vedette.store.keyspace.ValueType;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueDigest;
+import dev.vedette.keyspace.ValueFeature;
+import dev.vedette.keyspace.ValueType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -15,10 +15,10 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.syntax.Decimals;
 import java.util.List;
 

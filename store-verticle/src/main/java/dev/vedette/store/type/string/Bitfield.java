@@ -2,9 +2,9 @@ package dev.vedette.store.type.string;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.syntax.Decimals;
 import java.util.ArrayList;
 import java.util.List;

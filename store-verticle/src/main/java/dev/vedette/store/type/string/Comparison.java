@@ -2,8 +2,8 @@ package dev.vedette.store.type.string;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Entries;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.Entries;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;

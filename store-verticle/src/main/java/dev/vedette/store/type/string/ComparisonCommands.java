@@ -11,9 +11,9 @@ import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Entries;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Entries;
 import java.util.List;
 
 /** Compare-and-delete: Redis's DELEX and DIGEST, and Valkey's DELIFEQ. Deletions are propagated without conditions. */

@@ -16,10 +16,10 @@ import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.NotifyClass;
 import dev.vedette.store.type.string.HyperLogLog.CorruptException;
 import dev.vedette.syntax.ByteText;
 import java.util.List;

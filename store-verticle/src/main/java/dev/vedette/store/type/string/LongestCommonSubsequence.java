@@ -2,8 +2,8 @@ package dev.vedette.store.type.string;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Entries;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.keyspace.Entries;
 import dev.vedette.store.state.session.Replies;
 import org.jspecify.annotations.Nullable;
 

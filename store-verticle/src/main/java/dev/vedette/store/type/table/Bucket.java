@@ -1,7 +1,7 @@
 package dev.vedette.store.type.table;
 
-import dev.vedette.store.keyspace.ElementGroup;
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.ElementGroup;
+import dev.vedette.keyspace.KeyHash;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

@@ -1,8 +1,8 @@
 package dev.vedette.store.type.table;
 
-import dev.vedette.store.keyspace.HashDirectory;
-import dev.vedette.store.keyspace.KeyHash;
-import dev.vedette.store.keyspace.PackableValue;
+import dev.vedette.keyspace.HashDirectory;
+import dev.vedette.keyspace.KeyHash;
+import dev.vedette.keyspace.PackableValue;
 import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.tdigest;
 
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.store.type.sketch.SketchValue;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.topk;
 
-import dev.vedette.store.keyspace.Value;
-import dev.vedette.store.keyspace.ValueDigest;
+import dev.vedette.keyspace.Value;
+import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.store.type.sketch.MurmurHash;
 import dev.vedette.store.type.sketch.PagedBytes;
 import dev.vedette.store.type.sketch.SketchValue;

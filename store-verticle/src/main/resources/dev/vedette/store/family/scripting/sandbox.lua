@@ -7,7 +7,7 @@
 --
 -- Rules for this file:
 -- * Never use Lua's own pcall or xpcall. An error raised by Java must end its thread (see package
---   dev.vedette.store.platform.lua), so the replacements run their function in a coroutine.
+--   dev.vedette.lua), so the replacements run their function in a coroutine.
 -- * A vararg function must receive all of its named parameters, or all but one (CVE-2014-5461, see LuaCompiler).
 
 local stopping, helpers, loading = ...

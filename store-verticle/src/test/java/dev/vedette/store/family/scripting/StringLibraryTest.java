@@ -3,10 +3,10 @@ package dev.vedette.store.family.scripting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.LuaState;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.platform.lua.Lua;
-import dev.vedette.store.platform.lua.LuaState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Outcome;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Purpose;
-import dev.vedette.store.platform.machine.MemoryBounds;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.wire.rdb.RdbReader;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.persistence.snapshot.KeyspaceBuilder.Expired;
 import dev.vedette.wire.rdb.RdbMeta;
 import dev.vedette.wire.rdb.RdbReader;

@@ -1,10 +1,10 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Keyspace;
-import dev.vedette.store.keyspace.StringValue;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
+import dev.vedette.keyspace.StringValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.store.type.list.ListValue;
 import dev.vedette.store.type.set.SetValue;

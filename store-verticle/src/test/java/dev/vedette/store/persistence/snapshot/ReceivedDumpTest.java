@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.testkit.Eventually;
 import java.io.IOException;

@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.KeyPositions;
+import dev.vedette.keyspace.ContentDigest;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.keyspace.ContentDigest;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Keyspace;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.testkit.Eventually;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.platform.machine.MemoryBounds;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.wire.resp.Reply;

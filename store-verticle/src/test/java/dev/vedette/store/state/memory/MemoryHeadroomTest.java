@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Errors;
 import dev.vedette.info.InfoFields;
+import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.platform.machine.MemoryBounds;
 import dev.vedette.wire.resp.Reply;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.wire.resp.Reply;
 import java.util.Arrays;
 import java.util.Objects;

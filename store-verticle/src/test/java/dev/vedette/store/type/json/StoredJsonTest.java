@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonElement;
-import dev.vedette.store.keyspace.OpaqueValue;
+import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.ModuleWriter;

@@ -3,11 +3,11 @@ package dev.vedette.store.type.sketch;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.vedette.keyspace.ContentDigest;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
-import dev.vedette.store.keyspace.ContentDigest;
-import dev.vedette.store.keyspace.Entries;
-import dev.vedette.store.keyspace.Value;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Errors;
-import dev.vedette.store.keyspace.OpaqueValue;
-import dev.vedette.store.keyspace.Value;
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.rdb.DumpPayload;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.store.keyspace.Database;
-import dev.vedette.store.keyspace.KeyHash;
+import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.KeyHash;
 import dev.vedette.store.type.sortedset.SortedSetValue.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,0 +1,98 @@
+package dev.vedette.keyspace;
+
+import java.util.Arrays;
+
+/**
+ * Tracks the memory used by a database's keys and values incrementally, without scanning the data.
+ *
+ * <p>{@link Cells} counts the packed entries. Heap values are modified in place, so the database marks an entry as
+ * dirty before modifying it, and dirty entries are remeasured before the total is next read. Repeated changes between
+ * two reads cost one measurement.
+ *
+ * <p>{@link Entry#accounted} holds the entry's size in 8-byte words, excluding its table slot. It is bitwise inverted
+ * while the entry is dirty, and 0 while the entry is not in the table.
+ */
+final class DataBytes {
+
+    private static final int WORD = 8;
+    private static final int DIRTY_MAX = 64;
+
+    private final Cells cells;
+    private final CollectionPacking packing;
+    private long bytes;
+    private long objects;
+    private Entry[] dirty = new Entry[8];
+    private int dirtyCount;
+    private long changes;
+
+    DataBytes(Cells cells, CollectionPacking packing) {
+        this.packing = packing;
+        this.cells = cells;
+    }
+
+    /** Returns the total size of all entries in bytes. */
+    long get() {
+        measure();
+        return bytes + cells.bytes() + (cells.count() + objects) * Segment.SLOT_BYTES;
+    }
+
+    /** Returns the number of modifications to heap values so far. */
+    long changes() {
+        return changes;
+    }
+
+    /** Starts tracking an entry that was added to the table. */
+    void added(Entry entry) {
+        objects++;
+        entry.accounted = ~0;
+        addDirty(entry);
+    }
+
+    /** Stops tracking an entry that was removed from the table. */
+    void removed(Entry entry) {
+        objects--;
+        bytes -= of(entry);
+        entry.accounted = 0;
+    }
+
+    /** Returns the entry's size in bytes as of its last measurement. */
+    static long of(Entry entry) {
+        int words = entry.accounted < 0 ? ~entry.accounted : entry.accounted;
+        return (long) words * WORD;
+    }
+
+    /** Marks the entry as dirty. Call before modifying its value. */
+    void markDirty(Entry entry) {
+        changes++;
+        if (entry.accounted >= 0) {
+            entry.accounted = ~entry.accounted;
+            addDirty(entry);
+        }
+    }
+
+    private void addDirty(Entry entry) {
+        if (dirtyCount == DIRTY_MAX) {
+            measure();
+        }
+        if (dirtyCount == dirty.length) {
+            dirty = Arrays.copyOf(dirty, dirtyCount * 2);
+        }
+        dirty[dirtyCount++] = entry;
+    }
+
+    /** Remeasures the dirty entries and offers them for packing. */
+    void measure() {
+        for (int i = 0; i < dirtyCount; i++) {
+            Entry entry = dirty[i];
+            // Skips entries that were removed in the meantime, and duplicates that were already measured.
+            if (entry.accounted < 0) {
+                packing.offer(entry);
+                int words = (int) Math.min(Integer.MAX_VALUE, (Entries.memoryBytes(entry) - Segment.SLOT_BYTES) / WORD);
+                bytes += (long) (words - ~entry.accounted) * WORD;
+                entry.accounted = words;
+            }
+        }
+        Arrays.fill(dirty, 0, dirtyCount, null);
+        dirtyCount = 0;
+    }
+}

@@ -1,0 +1,223 @@
+package dev.vedette.keyspace;
+
+import dev.vedette.syntax.Decimals;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Static accessors for table entries. An entry is either a {@link PackedString} (a small string or collection stored
+ * off-heap with its key) or an {@link Entry} (a heap object).
+ *
+ * <p>A packed entry is a reusable view of a cell. An entry returned by a database is therefore valid only until the
+ * database is modified or has returned eight more entries.
+ */
+public final class Entries {
+
+    /** Strings up to this many bytes are packed; longer ones are {@link StringValue} objects. */
+    public static final int PACKED_VALUE_BYTES_MAX = 4096;
+
+    /** OBJECT ENCODING reports "raw" for longer strings. */
+    static final int EMBEDDED_BYTES_MAX = 44;
+
+    private Entries() {}
+
+    // ------------------------------------------------------------------ key
+
+    /**
+     * Returns the array that holds the key at {@link #keyOffset}. It is read-only and valid as long as the entry is.
+     */
+    public static byte[] keyArray(Object entry) {
+        return entry instanceof PackedString packed ? packed.bytes() : ((Entry) entry).key;
+    }
+
+    /** Returns the key's offset in {@link #keyArray}. */
+    public static int keyOffset(Object entry) {
+        if (entry instanceof PackedString packed) {
+            long address = packed.address();
+            return (int) (PackedString.keyAddress(address, PackedString.header(address)) - address);
+        }
+        return 0;
+    }
+
+    public static int keyLength(Object entry) {
+        if (entry instanceof PackedString packed) {
+            return PackedString.keyLength(packed.address(), PackedString.header(packed.address()));
+        }
+        return ((Entry) entry).key.length;
+    }
+
+    /** Returns the key, which must not be modified: it is a copy only for packed entries. */
+    public static byte[] key(Object entry) {
+        if (entry instanceof PackedString packed) {
+            byte[] key = new byte[keyLength(packed)];
+            PackedString.copyOut(packed.address() + keyOffset(packed), key, 0, key.length);
+            return key;
+        }
+        return ((Entry) entry).key;
+    }
+
+    // ------------------------------------------------------------------ expiry and access data
+
+    /** Returns the expiry time in Unix milliseconds, or -1 if there is no TTL. */
+    public static long expireAt(Object entry) {
+        return entry instanceof PackedString packed
+                ? PackedString.expireAt(packed.address())
+                : ((Entry) entry).expireAtMillis;
+    }
+
+    /** Returns the 24 bits of LRU or LFU data. */
+    public static int access(Object entry) {
+        return entry instanceof PackedString packed ? PackedString.access(packed.address()) : ((Entry) entry).access;
+    }
+
+    static void setAccess(Object entry, int access) {
+        if (entry instanceof PackedString packed) {
+            PackedString.setAccess(packed.address(), access);
+        } else {
+            ((Entry) entry).access = access;
+        }
+    }
+
+    // ------------------------------------------------------------------ value
+
+    private static int flags(PackedString packed) {
+        return PackedString.flags(PackedString.header(packed.address()));
+    }
+
+    /** Returns the kind of value. */
+    public static ValueType type(Object entry) {
+        return entry instanceof PackedString packed
+                ? PackedCollection.type(packed.address())
+                : ((Entry) entry).value.type();
+    }
+
+    /** Returns the type name used by TYPE and by SCAN's TYPE option. */
+    public static String typeName(Object entry) {
+        return entry instanceof Entry boxed
+                ? boxed.value.typeName()
+                : type(entry).word();
+    }
+
+    /** Returns the encoding name for OBJECT ENCODING. */
+    public static String encoding(Object entry) {
+        if (entry instanceof PackedString packed) {
+            if (packed.isCollection()) {
+                return packed.collection().encoding();
+            }
+            if (isInteger(packed)) {
+                return "int";
+            }
+            return (flags(packed) & PackedString.RAW) == 0 && stringLength(packed) <= EMBEDDED_BYTES_MAX
+                    ? "embstr"
+                    : "raw";
+        }
+        return ((Entry) entry).value.encoding();
+    }
+
+    /**
+     * Returns the value object, or null for a packed string. A packed collection's object is valid until the command
+     * ends.
+     */
+    public static @Nullable Value value(Object entry) {
+        if (entry instanceof PackedString packed) {
+            return packed.isCollection() ? packed.collection() : null;
+        }
+        return ((Entry) entry).value;
+    }
+
+    /** Returns whether the entry is a string, packed or not. */
+    public static boolean isString(Object entry) {
+        return entry instanceof PackedString packed
+                ? !packed.isCollection()
+                : ((Entry) entry).value instanceof StringValue;
+    }
+
+    /** Returns whether the entry is a packed 64-bit integer. */
+    public static boolean isInteger(Object entry) {
+        return entry instanceof PackedString packed && (flags(packed) & PackedString.INTEGER) != 0;
+    }
+
+    /** Returns the value of an entry for which {@link #isInteger} is true. */
+    public static long integer(Object entry) {
+        return PackedString.integer(((PackedString) entry).address());
+    }
+
+    /**
+     * Returns the array that holds a non-integer string at {@link #stringOffset}, valid as long as the entry is. A
+     * caller that modifies a writable entry through this array must then call {@link #changed}.
+     */
+    public static byte[] stringArray(Object entry) {
+        return entry instanceof PackedString packed ? packed.bytes() : ((StringValue) ((Entry) entry).value).array();
+    }
+
+    /** Returns the string's offset in {@link #stringArray}. */
+    public static int stringOffset(Object entry) {
+        if (entry instanceof PackedString packed) {
+            long address = packed.address();
+            return (int) (PackedString.valueAddress(address, PackedString.header(address)) - address);
+        }
+        return 0;
+    }
+
+    /** Commits changes made to the entry's {@link #stringArray}. */
+    public static void changed(Object entry) {
+        if (entry instanceof PackedString packed) {
+            packed.writeBack();
+        }
+    }
+
+    /** Returns the string's length in bytes. An integer is measured as decimal text. */
+    public static int stringLength(Object entry) {
+        if (entry instanceof PackedString packed) {
+            if (isInteger(packed)) {
+                return Decimals.length(integer(packed));
+            }
+            return PackedString.valueLength(PackedString.header(packed.address()));
+        }
+        return ((StringValue) ((Entry) entry).value).length();
+    }
+
+    /** Returns a copy of the string. An integer is formatted as decimal text. */
+    public static byte[] stringBytes(Object entry) {
+        if (entry instanceof PackedString packed) {
+            return PackedString.value(packed.address());
+        }
+        return Arrays.copyOf(stringArray(entry), stringLength(entry));
+    }
+
+    /** Copies a range of a non-integer string. */
+    public static void copyString(Object entry, int from, byte[] to, int at, int length) {
+        if (entry instanceof PackedString packed) {
+            long address = packed.address();
+            PackedString.copyOut(
+                    PackedString.valueAddress(address, PackedString.header(address)) + from, to, at, length);
+        } else {
+            System.arraycopy(stringArray(entry), from, to, at, length);
+        }
+    }
+
+    /** Returns the address of a packed entry, or the identity hash code of a heap entry. */
+    public static long address(Object entry) {
+        return entry instanceof PackedString packed ? packed.address() : System.identityHashCode(entry);
+    }
+
+    /** Returns the approximate memory used by the key and value. */
+    public static long memoryBytes(Object entry) {
+        if (entry instanceof PackedString packed) {
+            return CellSizes.rounded(PackedString.size(packed.address())) + (long) Segment.SLOT_BYTES;
+        }
+        Entry object = (Entry) entry;
+        int cell = object.packing == Entry.Packing.WAITING ? object.cellBytes() : 0;
+        if (cell > 0) {
+            return (long) cell + Segment.SLOT_BYTES;
+        }
+        return 40 + (12L + object.key.length + 7 & ~7L) + object.value.memoryBytes() + Segment.SLOT_BYTES;
+    }
+
+    /**
+     * Returns the cell size for the collection under a key of the given length, or 0 if it would be stored on the heap.
+     */
+    public static int cellBytes(int keyLength, Value value) {
+        return PackedCollection.cellBytes(keyLength, value, false);
+    }
+}

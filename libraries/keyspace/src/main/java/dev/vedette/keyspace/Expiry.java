@@ -1,0 +1,132 @@
+package dev.vedette.keyspace;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sets the TTLs of a {@link Database}, and hides or removes its expired keys and hash fields. See also {@link ExpiryCycle}. */
+final class Expiry {
+
+    private Expiry() {}
+
+    static boolean isExpired(Database db, Segment segment, int slot) {
+        long at = segment.expireAt(slot);
+        return at >= 0 && at <= db.keyspace().nowMillis() && !db.table().isHidden(segment);
+    }
+
+    /** Applies the {@link ExpiryMode} to the slot's entry. Returns true if a lookup must report the key as missing. */
+    static boolean hideOrRemove(Database db, Segment segment, int slot) {
+        if (!isExpired(db, segment, slot)) {
+            return false;
+        }
+        ExpiryMode mode = db.keyspace().expiryMode();
+        if (mode == ExpiryMode.DELETE) {
+            db.keyspace().beforeChange(db.content(), segment);
+            expire(db, segment, slot);
+        }
+        return mode != ExpiryMode.IGNORE;
+    }
+
+    /** Returns the slot's entry without its expired hash fields, or null if all fields have expired. */
+    static @Nullable Object liveEntry(Database db, Segment segment, int slot) {
+        return db.content().fieldExpiry.mayBeOverdue(db.keyspace().nowMillis()) && segment.cellId(slot) == 0
+                ? withoutExpiredFields(db, segment, slot)
+                : segment.entry(slot);
+    }
+
+    private static @Nullable Entry withoutExpiredFields(Database db, Segment segment, int slot) {
+        Entry entry = segment.object(slot);
+        if (entry.value.nextFieldExpiryMillis() > db.keyspace().nowMillis()
+                || db.keyspace().expiryMode() == ExpiryMode.IGNORE
+                || db.table().isHidden(segment)) {
+            return entry;
+        }
+        if (db.keyspace().expiryMode() == ExpiryMode.DELETE) {
+            return expireFields(db, segment, slot, Integer.MAX_VALUE) ? entry : null;
+        }
+        Value rest = entry.value.copy();
+        rest.expireFields(db.keyspace().nowMillis(), Integer.MAX_VALUE);
+        return rest.size() == 0 ? null : new Entry(entry.key, rest, entry.expireAtMillis, entry.access);
+    }
+
+    /**
+     * Removes up to {@code max} expired hash fields and notifies the listener. Returns false if the key became empty
+     * and was removed.
+     */
+    static boolean expireFields(Database db, Segment segment, int slot, int max) {
+        db.keyspace().beforeChange(db.content(), segment);
+        Entry entry = segment.object(slot);
+        db.prepareForWrite(entry);
+        List<byte[]> fields = entry.value.expireFields(db.keyspace().nowMillis(), max);
+        boolean emptied = entry.value.size() == 0;
+        if (emptied) {
+            db.removeAt(segment, slot);
+        } else {
+            scheduleFieldExpiry(db, entry);
+        }
+        db.keyspace().listener().fieldsExpired(db, entry.key, fields, emptied);
+        return !emptied;
+    }
+
+    static void scheduleFieldExpiry(Database db, byte[] key, int offset, int length) {
+        if (db.peekRaw(key, offset, length) instanceof Entry entry) {
+            scheduleFieldExpiry(db, entry);
+            db.content().features.add(db, entry);
+        }
+    }
+
+    static void scheduleFieldExpiry(Database db, Entry entry) {
+        db.content().fieldExpiry.schedule(entry.key, entry.value.nextFieldExpiryMillis());
+    }
+
+    /** Removes the expired entry in the slot and notifies the listener. */
+    static void expire(Database db, Segment segment, int slot) {
+        byte[] key = Entries.key(segment.entry(slot));
+        long largeBefore = db.keyspace().largeValuesRemoved();
+        db.removeAt(segment, slot);
+        db.keyspace().listener().expired(db, key, db.keyspace().largeValuesRemoved() != largeBefore);
+    }
+
+    static boolean setExpireAt(Database db, byte[] key, int offset, int length, long expireAt) {
+        long hash = db.hash(key, offset, length);
+        Segment segment = db.segment(hash);
+        db.keyspace().beforeChange(db.content(), segment);
+        int slot = segment.find(hash, key, offset, length);
+        if (slot < 0) {
+            return false;
+        }
+        boolean had = segment.expireAt(slot) >= 0;
+        if (segment.cellId(slot) == 0) {
+            segment.object(slot).expireAtMillis = expireAt;
+            db.content().bytes.markDirty(segment.object(slot));
+        } else {
+            setExpireAt(db, segment, slot, had, expireAt);
+        }
+        db.table().countExpiry(segment, had, expireAt);
+        return true;
+    }
+
+    private static void setExpireAt(Database db, Segment segment, int slot, boolean had, long expireAt) {
+        Cells cells = db.content().cells;
+        int cellId = segment.cellId(slot);
+        long address = cells.address(cellId);
+        boolean has = expireAt >= 0;
+        if (!had && !has) {
+            return;
+        }
+        int size = PackedString.size(address) + (had == has ? 0 : had ? -8 : 8);
+        if (cells.hasSizeClassOf(cellId, size) && db.keyspace().mayOverwrite(segment, address)) {
+            PackedString.writeWithExpiry(address, address, expireAt);
+            return;
+        }
+        int other = cells.allocate(size);
+        if (other == 0) {
+            db.toObject(segment, slot).expireAtMillis = expireAt;
+            return;
+        }
+        PackedString.writeWithExpiry(address, cells.address(other), expireAt);
+        segment.setCellId(slot, other);
+        db.content().open.moved(cellId, other);
+        db.markUnseen(segment, other);
+        db.keyspace().free(cells, segment, cellId);
+    }
+}

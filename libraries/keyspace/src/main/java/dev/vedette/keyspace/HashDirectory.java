@@ -1,0 +1,27 @@
+package dev.vedette.keyspace;
+
+import java.util.Arrays;
+
+/** Operations on the directory of an extendible hash table: 2^depth references, indexed by the top bits of a hash. */
+public final class HashDirectory {
+
+    private HashDirectory() {}
+
+    /** Returns the directory index for the hash. */
+    public static int index(long hash, int depth) {
+        // Java treats a shift by 64 as a shift by 0, so two shifts are needed to get index 0 at depth 0.
+        return (int) (hash >>> 1 >>> (63 - depth));
+    }
+
+    /** Returns a directory of twice the size in which every hash maps to the same element as before. */
+    public static <T> T[] doubled(T[] directory, int depthMax) {
+        if (Integer.numberOfTrailingZeros(directory.length) == depthMax) {
+            throw new IllegalStateException("the hash table has reached its maximum size");
+        }
+        T[] doubled = Arrays.copyOf(directory, directory.length * 2);
+        for (int i = 0; i < doubled.length; i++) {
+            doubled[i] = directory[i / 2];
+        }
+        return doubled;
+    }
+}

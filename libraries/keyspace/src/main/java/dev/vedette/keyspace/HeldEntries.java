@@ -1,0 +1,192 @@
+package dev.vedette.keyspace;
+
+import static dev.vedette.keyspace.NativeMemory.ALL;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One segment's entries as of a snapshot point: the cell IDs of packed entries, whose cells the keyspace leaves
+ * unmodified, and copies of heap entries.
+ *
+ * <p>The keyspace's thread fills an instance. Each snapshot that receives it reads it through its own {@link Reader}.
+ * The last {@link #release} returns it to the pool.
+ */
+public final class HeldEntries {
+
+    /**
+     * Recycles instances among the active snapshots. Under load, a snapshot captures all cell IDs within a second but
+     * takes many seconds to write them out, so the IDs are stored off-heap where the GC does not copy them.
+     */
+    static final class Pool {
+        private static final long RANGE_BYTES = 4L << 30;
+        private static final int CELL_IDS_BYTES = Integer.BYTES * Segment.SLOTS_MAX;
+        /** Memory is committed in steps of this size. */
+        private static final long STEP_BYTES = 1 << 20;
+
+        private final ConcurrentLinkedQueue<HeldEntries> idle = new ConcurrentLinkedQueue<>();
+        private @Nullable NativeMemory memory;
+        private long usedBytes;
+
+        HeldEntries take() {
+            HeldEntries taken = idle.poll();
+            return taken == null ? new HeldEntries(this) : taken;
+        }
+
+        /**
+         * Allocates space for one segment's cell IDs and returns its address, or 0 on failure. The space lives as long
+         * as the pool.
+         */
+        private long room() {
+            NativeMemory range = memory;
+            if (range == null) {
+                range = NativeMemory.reserve(RANGE_BYTES);
+                range.avoidHugePages(0);
+                memory = range;
+            }
+            long end = usedBytes + CELL_IDS_BYTES;
+            if (end > range.bytes() || !range.makeWritable(end + STEP_BYTES - 1 & -STEP_BYTES)) {
+                return 0;
+            }
+            usedBytes += CELL_IDS_BYTES;
+            return range.address() + usedBytes - CELL_IDS_BYTES;
+        }
+
+        /** Releases the pool's memory. No snapshot may be active, and all readers must have finished. */
+        void close() {
+            if (memory != null) {
+                memory.close(usedBytes);
+            }
+        }
+    }
+
+    private final Pool pool;
+    private final AtomicInteger readers = new AtomicInteger();
+    private @Nullable Cells cells;
+    /** Off-heap address of the cell IDs, or 0. */
+    private long room;
+    /** Heap fallback for the cell IDs if off-heap allocation fails. */
+    private int[] cellIds = new int[0];
+
+    private int cellCount;
+    private @Nullable Entry[] objects = new @Nullable Entry[0];
+    private int objectCount;
+
+    private HeldEntries(Pool pool) {
+        this.pool = pool;
+    }
+
+    // ------------------------------------------------------------------ filling
+
+    void addPacked(Cells of, int cellId) {
+        cells = of;
+        if (room != 0) {
+            ALL.set(JAVA_INT, room + (long) Integer.BYTES * cellCount++, cellId);
+        } else {
+            addFirst(cellId);
+        }
+    }
+
+    private void addFirst(int cellId) {
+        if (cellCount == 0) {
+            room = pool.room();
+        }
+        if (room != 0) {
+            ALL.set(JAVA_INT, room, cellId);
+        } else {
+            if (cellCount == cellIds.length) {
+                cellIds = Arrays.copyOf(cellIds, Segment.SLOTS_MAX);
+            }
+            cellIds[cellCount] = cellId;
+        }
+        cellCount++;
+    }
+
+    private int cellId(int number) {
+        return room != 0 ? ALL.get(JAVA_INT, room + (long) Integer.BYTES * number) : cellIds[number];
+    }
+
+    void addObject(Entry held) {
+        if (objectCount == objects.length) {
+            objects = Arrays.copyOf(objects, Math.max(64, objectCount * 2));
+        }
+        objects[objectCount++] = held;
+    }
+
+    /** Sets the reference count: the number of {@link #release} calls to expect. */
+    void share(int count) {
+        readers.set(count);
+        if (count == 0) {
+            empty();
+        }
+    }
+
+    private void empty() {
+        cells = null;
+        cellCount = 0;
+        Arrays.fill(objects, 0, objectCount, null);
+        objectCount = 0;
+        pool.idle.add(this);
+    }
+
+    // ------------------------------------------------------------------ reading
+
+    /** Returns the number of entries. */
+    public int count() {
+        return cellCount + objectCount;
+    }
+
+    /** Drops one reference. Each recipient must call this exactly once when it has finished reading. Thread-safe. */
+    public void release() {
+        if (readers.decrementAndGet() == 0) {
+            empty();
+        }
+    }
+
+    /** Returns an iterator over the entries, for use by one thread. */
+    public Reader reader() {
+        return new Reader();
+    }
+
+    /**
+     * Reads collections directly from their cells. Open collections belong to the event loop and are newer than the
+     * snapshot point.
+     */
+    private final class Borrowing implements PackedString.Collections {
+        private PackedCollection.@Nullable Reader reader;
+
+        @Override
+        public PackableValue at(int cellId, long address) {
+            if (reader == null) {
+                reader = Objects.requireNonNull(cells).collectionReader();
+            }
+            return reader.borrow(address);
+        }
+    }
+
+    /** See {@link #reader}. */
+    public final class Reader {
+        private final PackedString view = new PackedString(new Borrowing());
+        private int nextIndex;
+
+        private Reader() {}
+
+        /**
+         * Returns the next entry, or null at the end. Read it through {@link Entries}; it is valid until the next call.
+         */
+        public @Nullable Object next() {
+            int number = nextIndex++;
+            Cells memory = cells;
+            if (memory != null && number < cellCount) {
+                int cellId = cellId(number);
+                view.pointAt(memory.address(cellId), cellId);
+                return view;
+            }
+            return number < count() ? objects[number - cellCount] : null;
+        }
+    }
+}

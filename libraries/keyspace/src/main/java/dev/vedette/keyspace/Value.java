@@ -1,0 +1,125 @@
+package dev.vedette.keyspace;
+
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value represented as a heap object: a collection, or a string too large for a cell (see {@link Entries}). Small
+ * collections are objects only while in use; see {@link PackableValue}.
+ *
+ * <p>Values are mutable and owned by the event loop. Code that modifies a value must obtain it through {@link
+ * Database#lookupForWrite}, which performs copy-on-write for active snapshots.
+ */
+public abstract class Value {
+
+    /** The number of the newest snapshot that captured this value; see {@link Keyspace#isHeld}. */
+    long heldBySnapshot;
+
+    /**
+     * Returns a writable copy that replaces this value in the keyspace when a snapshot holds it (copy-on-write). This
+     * object is never modified again, and other threads may be iterating over its elements.
+     */
+    public Value successor() {
+        return copy();
+    }
+
+    /**
+     * Returns whether a reader other than a snapshot references this object, so that a write needs a {@link
+     * #successor}.
+     */
+    boolean isLent() {
+        return false;
+    }
+
+    /** Returns the kind of value. Every type beyond Redis's built-in ones is {@link ValueType#MODULE}. */
+    public abstract ValueType type();
+
+    /** Returns the name that TYPE reports. A module value must override this with its nine-character type name. */
+    public String typeName() {
+        return type().word();
+    }
+
+    /** Passes the content to the digest. Equal values must pass equal content, whatever their encoding. */
+    public abstract void digest(ValueDigest digest);
+
+    /** Returns the number of parts that {@link #digest} visits, approximately. */
+    public long digestEffort() {
+        return size();
+    }
+
+    /** Returns the name for OBJECT ENCODING: the encoding that Redis 7.0 would use for this value. */
+    public abstract String encoding();
+
+    /** Returns the number of elements, or of bytes for a string. Empty collections are removed from the keyspace. */
+    public abstract long size();
+
+    /** Returns the approximate heap size for MEMORY USAGE and used_memory. Must be O(1) or use sampling. */
+    public abstract long memoryBytes();
+
+    /**
+     * Releases spare capacity without changing content or encoding. Called after loading and when the server is idle.
+     */
+    public void compact() {}
+
+    /**
+     * Returns whether {@link #compact} saves enough to justify a copy, given that the old array stays in memory until
+     * the GC reclaims it.
+     */
+    protected static boolean isWorthCopying(long usedBytes, long arrayBytes) {
+        return arrayBytes - usedBytes > usedBytes >>> 3;
+    }
+
+    /** Returns the number of allocations that Redis would have to free for this value; 1 for a packed encoding. */
+    public long freeEffort() {
+        return 1;
+    }
+
+    /** Returns the earliest expiry time of a hash field, or {@link Long#MAX_VALUE} if no field has a TTL. */
+    public long nextFieldExpiryMillis() {
+        return Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns the features of this value that Redis 7.0 lacks. A command that gives a stored value a new feature must
+     * call {@link Database#noteFeature}, or {@link Database#scheduleFieldExpiry} for a field TTL.
+     *
+     * @param nowMillis state that has expired at this time does not count; 0 to count all state
+     */
+    public Set<ValueFeature> features(long nowMillis) {
+        return Set.of();
+    }
+
+    /** Removes up to {@code max} expired hash fields and returns their names. */
+    public List<byte[]> expireFields(long nowMillis, int max) {
+        return List.of();
+    }
+
+    /** Returns whether the value is a hash table too large to stay in the CPU cache. */
+    public boolean isWorthPrefetching() {
+        return false;
+    }
+
+    /**
+     * Returns the group to prefetch for an element's hash ({@link KeyHash}), or null if the elements are stored
+     * contiguously.
+     */
+    public @Nullable ElementGroup groupToPrefetch(long hash) {
+        return null;
+    }
+
+    /** Prefetches the slot where a lookup of the hash starts; see {@link ElementGroup}. */
+    public int prefetchSlot(long hash) {
+        ElementGroup group = groupToPrefetch(hash);
+        return group == null ? 0 : group.prefetchSlot(hash);
+    }
+
+    /** Prefetches the element with the hash. This is the step after {@link #prefetchSlot}. */
+    public int prefetchElement(long hash) {
+        ElementGroup group = groupToPrefetch(hash);
+        return group == null ? 0 : group.prefetchElement(group.likelyPosition(hash));
+    }
+
+    /** Returns an independent copy with the same content and encoding. */
+    public abstract Value copy();
+}

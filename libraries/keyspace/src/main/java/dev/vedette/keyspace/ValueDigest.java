@@ -1,0 +1,50 @@
+package dev.vedette.keyspace;
+
+import java.nio.ByteBuffer;
+
+/** Receives a value's content from {@link Value#digest}. Arrays are passed by reference and are not retained. */
+public interface ValueDigest {
+
+    /** How much of a value's state the digest covers. */
+    enum Scope {
+        /** Only the elements, as Redis's DEBUG DIGEST does. */
+        ELEMENTS,
+        /** Also the metadata that Redis and Valkey always replicate. */
+        PORTABLE,
+        /** Everything that Vedette replicates. */
+        EXACT
+    }
+
+    Scope scope();
+
+    /** Adds bytes whose position in the value matters. */
+    void ordered(byte[] array, int offset, int length);
+
+    default void ordered(byte[] bytes) {
+        ordered(bytes, 0, bytes.length);
+    }
+
+    default void ordered(long number) {
+        ordered(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+    }
+
+    /** Adds a member whose position does not matter. */
+    void member(byte[] array, int offset, int length);
+
+    /** Adds a member with its score. Its position does not matter. */
+    void member(byte[] array, int offset, int length, double score);
+
+    /**
+     * Adds a field with its value. Its position does not matter.
+     *
+     * @param expireAtMillis the field's expiry time, or -1
+     */
+    void field(
+            byte[] fields,
+            int fieldOffset,
+            int fieldLength,
+            byte[] values,
+            int valueOffset,
+            int valueLength,
+            long expireAtMillis);
+}

@@ -1,0 +1,5 @@
+/** Tests of the key table. */
+@NullMarked
+package dev.vedette.keyspace;
+
+import org.jspecify.annotations.NullMarked;

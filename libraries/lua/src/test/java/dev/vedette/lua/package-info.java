@@ -1,0 +1,5 @@
+/** Tests of the interpreter. */
+@NullMarked
+package dev.vedette.lua;
+
+import org.jspecify.annotations.NullMarked;

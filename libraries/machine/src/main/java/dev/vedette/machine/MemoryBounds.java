@@ -1,0 +1,46 @@
+package dev.vedette.machine;
+
+/**
+ * The two memory limits of this process: the Java heap ({@code -Xmx}), and the machine or container, which off-heap
+ * data also counts against.
+ *
+ * @param heapBytes the maximum heap size
+ * @param machineBytes the memory available to the whole process
+ */
+public record MemoryBounds(long heapBytes, long machineBytes) {
+
+    /** One seventh of the heap is kept free for the GC and for replies in progress. */
+    private static final int SPARE_SHARE = 7;
+
+    private static final long SPARE_BYTES = 16L << 20;
+    /** Allowance for uncollected garbage on the heap. */
+    private static final long GARBAGE_BYTES = 64L << 20;
+    /** Off-heap memory that the process uses without any data. */
+    private static final long PROCESS_BYTES = 96L << 20;
+
+    /** Returns the limits of the current process. */
+    public static MemoryBounds ofProcess() {
+        return new MemoryBounds(Runtime.getRuntime().maxMemory(), MachineMemory.bytes());
+    }
+
+    private long spareBytes() {
+        return heapBytes / SPARE_SHARE + Math.min(SPARE_BYTES, heapBytes / 8);
+    }
+
+    /**
+     * Returns how many more bytes of data fit, or a negative number if a limit is exceeded.
+     *
+     * @param onHeap the heap bytes used by data and clients
+     * @param outside the off-heap bytes used by data and clients
+     */
+    public long leftBytes(long onHeap, long outside) {
+        long heap = Math.min(heapBytes, onHeap + onHeap / 4 + GARBAGE_BYTES);
+        long machineLeft = machineBytes - machineBytes / 32 - PROCESS_BYTES - heap - outside;
+        return Math.min(heapBytes - spareBytes() - onHeap, machineLeft);
+    }
+
+    @Override
+    public String toString() {
+        return (heapBytes >> 20) + " MB of Java heap and " + (machineBytes >> 20) + " MB in total";
+    }
+}
