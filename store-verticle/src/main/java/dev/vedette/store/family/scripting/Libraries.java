@@ -2,6 +2,7 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.LuaUnavailableException;
+import dev.vedette.lua.sandbox.Sandbox;
 import dev.vedette.store.family.scripting.Library.BadLibraryException;
 import dev.vedette.store.state.disk.PersistenceState;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package dev.vedette.store.family.scripting;
 
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaState;
+import dev.vedette.lua.sandbox.Arguments;
+import dev.vedette.lua.sandbox.TraversalBudget;
 import dev.vedette.store.state.session.Doubles;
 import dev.vedette.store.state.session.Replies;
 import java.nio.charset.StandardCharsets;

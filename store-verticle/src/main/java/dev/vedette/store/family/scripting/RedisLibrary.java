@@ -4,12 +4,14 @@ import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaBuffer;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
+import dev.vedette.lua.sandbox.Arguments;
+import dev.vedette.lua.sandbox.HostLibrary;
 import dev.vedette.store.command.Command;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
 
 /** The {@code redis} library, and the replacements for {@code math.random} and {@code math.randomseed}. */
-final class RedisLibrary {
+final class RedisLibrary implements HostLibrary {
 
     private static final int REPL_AOF = 1;
     private static final int REPL_REPLICA = 2;
@@ -35,7 +37,8 @@ final class RedisLibrary {
     }
 
     /** Defines the global variables {@code redis} and {@code server}, and replaces the random functions. */
-    void define(boolean forFunctions) {
+    @Override
+    public void define(boolean forFunctions) {
         Lua.createTable(main, 0, 32);
         state.define("call", thread -> call(thread, true));
         state.define("pcall", thread -> call(thread, false));
@@ -65,8 +68,8 @@ final class RedisLibrary {
         Lua.setTop(main, -2);
     }
 
-    /** Pushes the global variables that a function library sees while it loads. */
-    void pushLoadingGlobals() {
+    @Override
+    public void pushLoadingGlobals() {
         Lua.createTable(main, 0, 2);
         Lua.createTable(main, 0, 8);
         state.define("register_function", thread -> Registration.register(thread, scripting.libraries()));

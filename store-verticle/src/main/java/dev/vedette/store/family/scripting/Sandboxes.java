@@ -1,6 +1,8 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.lua.LuaUnavailableException;
+import dev.vedette.lua.sandbox.Sandbox;
+import dev.vedette.store.state.memory.MemoryUse;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,11 @@ final class Sandboxes {
     /** Error text for clients. The reason goes only to the log, because it contains paths. */
     static final String UNAVAILABLE =
             "scripting is unavailable: the Lua library could not be loaded; see the server log";
+
+    /** The memory limit is this value or a quarter of the system's memory, whichever is smaller. */
+    private static final long MAX_MEMORY_BYTES = 1L << 30;
+
+    private static final int SYSTEM_MEMORY_DIVISOR = 4;
 
     private final Scripting scripting;
     private final List<Runnable> waiting = new ArrayList<>();
@@ -56,11 +63,20 @@ final class Sandboxes {
 
     private Sandbox create(boolean forFunctions) {
         try {
-            return new Sandbox(scripting, forFunctions);
+            return open(forFunctions);
         } catch (LuaUnavailableException e) {
             logFailure(e);
             throw e;
         }
+    }
+
+    private Sandbox open(boolean forFunctions) {
+        return new Sandbox(scripting.maxSandboxBytes(), state -> new RedisLibrary(scripting, state), forFunctions);
+    }
+
+    static long defaultMaxBytes() {
+        long all = MemoryUse.systemBytes();
+        return all > 0 ? Math.min(MAX_MEMORY_BYTES, all / SYSTEM_MEMORY_DIVISOR) : MAX_MEMORY_BYTES;
     }
 
     private void logFailure(Throwable failure) {
@@ -122,8 +138,8 @@ final class Sandboxes {
         boolean needsFunctions = functions == null;
         Thread.ofPlatform().daemon().name("vedette-lua").start(() -> {
             try {
-                Sandbox forScripts = needsScripts ? new Sandbox(scripting, false) : null;
-                Sandbox forFunctions = needsFunctions ? new Sandbox(scripting, true) : null;
+                Sandbox forScripts = needsScripts ? open(false) : null;
+                Sandbox forFunctions = needsFunctions ? open(true) : null;
                 eventLoop.execute(() -> onCreated(forScripts, forFunctions));
             } catch (RuntimeException | Error failure) {
                 eventLoop.execute(() -> onFailure(failure));

@@ -1,7 +1,9 @@
 package dev.vedette.store.family.scripting;
 
 import dev.vedette.commands.Args;
-import dev.vedette.lua.LuaState;
+import dev.vedette.lua.Lua;
+import dev.vedette.lua.sandbox.Invocation;
+import dev.vedette.lua.sandbox.Sandbox;
 import dev.vedette.store.state.session.Session;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -10,10 +12,12 @@ import java.util.function.Consumer;
 /**
  * The state of one script execution: its caller, start time and permissions, and whether it has written or been killed.
  */
-final class ScriptRun implements LuaState.Watchdog {
+final class ScriptRun implements Invocation {
 
     /** A script that calls TIME more often than this is waiting for it to change. */
     private static final int FROZEN_TIME_CALLS = 100;
+    /** Keys follow the command name, the script and the key count. */
+    private static final int FIRST_KEY = 3;
 
     final Script script;
     final Sandbox sandbox;
@@ -30,6 +34,8 @@ final class ScriptRun implements LuaState.Watchdog {
 
     /** The arguments of the EVAL or FCALL command. */
     final Args args;
+
+    private final int keyCount;
 
     private Instant time = Instant.EPOCH;
     private int timeCalls;
@@ -53,6 +59,7 @@ final class ScriptRun implements LuaState.Watchdog {
             Sandbox sandbox,
             Session caller,
             Args args,
+            int keyCount,
             boolean isEval,
             boolean readOnly,
             long thresholdMillis,
@@ -62,6 +69,7 @@ final class ScriptRun implements LuaState.Watchdog {
         this.sandbox = sandbox;
         this.caller = caller;
         this.args = args;
+        this.keyCount = keyCount;
         this.isEval = isEval;
         this.readOnly = readOnly;
         this.thresholdMillis = thresholdMillis;
@@ -88,5 +96,23 @@ final class ScriptRun implements LuaState.Watchdog {
             slow.accept(this);
         }
         return !killed;
+    }
+
+    @Override
+    public void pushKeys(long thread) {
+        pushArray(thread, FIRST_KEY, FIRST_KEY + keyCount);
+    }
+
+    @Override
+    public void pushArguments(long thread) {
+        pushArray(thread, FIRST_KEY + keyCount, args.count());
+    }
+
+    private void pushArray(long thread, int from, int to) {
+        Lua.createTable(thread, to - from, 0);
+        for (int i = from; i < to; i++) {
+            Lua.push(thread, args.array(i), args.offset(i), args.length(i));
+            Lua.rawSet(thread, -2, i - from + 1);
+        }
     }
 }

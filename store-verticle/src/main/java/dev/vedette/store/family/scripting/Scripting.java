@@ -6,6 +6,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaState.Outcome;
 import dev.vedette.lua.LuaUnavailableException;
+import dev.vedette.lua.sandbox.Sandbox;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
@@ -265,7 +266,7 @@ public final class Scripting implements Scripts {
     }
 
     long maxSandboxBytes() {
-        return maxSandboxBytes > 0 ? maxSandboxBytes : Sandbox.defaultMaxBytes();
+        return maxSandboxBytes > 0 ? maxSandboxBytes : Sandboxes.defaultMaxBytes();
     }
 
     /** Overrides the memory limit of sandboxes created from now on. For tests. */
@@ -435,6 +436,7 @@ public final class Scripting implements Scripts {
                 sandbox,
                 call.session(),
                 call.args(),
+                keys,
                 isEval,
                 readOnly || script.has(ScriptFlag.NO_WRITES),
                 instance.settings.busyReplyThresholdMillis,
@@ -445,9 +447,7 @@ public final class Scripting implements Scripts {
         calls().begin(run.caller);
         boolean failed = true;
         try {
-            Outcome outcome = isEval
-                    ? sandbox.runScript(run, call.args(), 3, keys)
-                    : sandbox.runFunction(run, call.args(), 3, keys);
+            Outcome outcome = isEval ? sandbox.runScript(script.key(), run) : sandbox.runFunction(script.key(), run);
             reply(run, outcome, call.out());
             failed = outcome != Outcome.DONE;
         } finally {

@@ -1,5 +1,5 @@
 /**
- * The EVAL, SCRIPT, FCALL and FUNCTION commands, and the Lua sandbox with its libraries.
+ * The EVAL, SCRIPT, FCALL and FUNCTION commands, and the {@code redis} library of the Lua sandbox.
  *
  * <p>Input: a {@link dev.vedette.store.command.Call}. Output: one reply, and the changes that the script's commands
  * make. Runs on the store's event loop; only the initial creation of a sandbox uses another thread.

@@ -1,4 +1,4 @@
-package dev.vedette.store.family.scripting;
+package dev.vedette.lua.sandbox;
 
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaBuffer;

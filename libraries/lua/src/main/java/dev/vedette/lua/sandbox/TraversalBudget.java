@@ -1,4 +1,4 @@
-package dev.vedette.store.family.scripting;
+package dev.vedette.lua.sandbox;
 
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
@@ -7,7 +7,7 @@ import dev.vedette.lua.LuaState;
  * Bounds the work of serializing or parsing one nested value. Tables that share or contain each other can expand
  * exponentially, so a serializer may visit only as many values as the state can hold, plus a fixed allowance.
  */
-final class TraversalBudget {
+public final class TraversalBudget {
 
     /** Bounds the Java recursion of serializers and parsers. A level can take 1 KB of stack. */
     private static final int MAX_DEPTH = 2000;
@@ -18,12 +18,12 @@ final class TraversalBudget {
     private long visited;
     private long limit = ALLOWANCE;
 
-    TraversalBudget(LuaState state) {
+    public TraversalBudget(LuaState state) {
         this.state = state;
     }
 
     /** Counts a visited value and returns whether the budget allows it. */
-    boolean tryVisit() {
+    public boolean tryVisit() {
         if (++visited == ALLOWANCE) {
             // Some serializers visit an entry twice.
             limit += 2 * state.maxStoredValues();

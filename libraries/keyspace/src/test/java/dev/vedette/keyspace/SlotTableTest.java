@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.store.type.DataTypes;
 import dev.vedette.wire.resp.HashSlot;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,7 +24,9 @@ class SlotTableTest {
 
     private static final int TAGGED = slot("{tag}");
 
-    private final Keyspace keyspace = Keyspace.bySlot(DataTypes::emptyPackable);
+    private final Keyspace keyspace = Keyspace.bySlot(type -> {
+        throw new AssertionError("only strings are stored, not " + type);
+    });
     private final Database db = keyspace.database(0);
     private final Map<String, String> model = new HashMap<>();
 

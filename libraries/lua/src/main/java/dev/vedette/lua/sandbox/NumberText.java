@@ -1,4 +1,4 @@
-package dev.vedette.store.family.scripting;
+package dev.vedette.lua.sandbox;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,11 +1,11 @@
-package dev.vedette.store.family.scripting;
+package dev.vedette.lua.sandbox;
 
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaError;
 import java.lang.foreign.MemorySegment;
 
 /** Reads the arguments of library functions, and reports wrong types in the words of Lua's standard library. */
-final class Arguments {
+public final class Arguments {
 
     private static final String[] TYPE_NAMES = {
         "nil", "boolean", "userdata", "number", "string", "table", "function", "userdata", "thread"
@@ -45,7 +45,7 @@ final class Arguments {
     }
 
     /** Returns a number argument truncated to 32 bits. Large values wrap around, as in C. */
-    static int integer(long thread, int argument, String function) throws LuaError {
+    public static int integer(long thread, int argument, String function) throws LuaError {
         return (int) (long) number(thread, argument, function);
     }
 
@@ -56,7 +56,7 @@ final class Arguments {
     }
 
     /** Returns a copy of a value that is known to be a string or a number. */
-    static byte[] string(long thread, int index) {
+    public static byte[] string(long thread, int index) {
         byte[] bytes = Lua.bytes(thread, index);
         if (bytes == null) {
             throw new IllegalStateException("the value is not a string");

@@ -1,10 +1,10 @@
-package dev.vedette.store.family.scripting;
+package dev.vedette.lua.sandbox;
 
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaBuffer;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
-import dev.vedette.store.family.scripting.JsonSettings.Setting;
+import dev.vedette.lua.sandbox.JsonSettings.Setting;
 import java.nio.charset.StandardCharsets;
 
 /** Implements {@code cjson.encode}. Error messages are those of lua-cjson. */

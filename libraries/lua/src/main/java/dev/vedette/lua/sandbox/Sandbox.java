@@ -1,14 +1,13 @@
-package dev.vedette.store.family.scripting;
+package dev.vedette.lua.sandbox;
 
-import dev.vedette.commands.Args;
 import dev.vedette.file.Resources;
 import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.LuaState.Outcome;
-import dev.vedette.store.state.memory.MemoryUse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Lua state with the libraries and restrictions of Redis's scripting environment. EVAL and functions each have one.
  */
-final class Sandbox {
+public final class Sandbox {
 
     private static final String CHUNK_NAME = "sandbox";
     private static final Pattern SANDBOX_LOCATION = Pattern.compile(CHUNK_NAME + ":\\d+: ");
@@ -26,11 +25,6 @@ final class Sandbox {
     private static final String YIELD_ERROR = "ERR attempt to yield across metamethod/C-call boundary";
     /** Number of runs between incremental GC steps, and the size of a step. */
     private static final int GC_PERIOD = 50;
-
-    /** The memory limit is this value or a quarter of the system's memory, whichever is smaller. */
-    private static final long MAX_MEMORY_BYTES = 1L << 30;
-
-    private static final int SYSTEM_MEMORY_DIVISOR = 4;
 
     private final LuaState state;
     private final int variables;
@@ -42,12 +36,14 @@ final class Sandbox {
     /**
      * Creates a sandbox.
      *
+     * @param maxBytes the memory limit of the Lua state
+     * @param host creates the library through which scripts call the server
      * @param forFunctions whether to set up the separate globals that a function library sees while it loads
      */
-    Sandbox(Scripting scripting, boolean forFunctions) {
-        state = LuaState.open(scripting.maxSandboxBytes());
+    public Sandbox(long maxBytes, Function<LuaState, HostLibrary> host, boolean forFunctions) {
+        state = LuaState.open(maxBytes);
         long main = state.main();
-        RedisLibrary redis = new RedisLibrary(scripting, state);
+        HostLibrary redis = host.apply(state);
         redis.define(forFunctions);
         new MessagePackLibrary(state).define();
         new StructLibrary(state).define();
@@ -73,11 +69,6 @@ final class Sandbox {
         state.collectAllGarbage();
     }
 
-    static long defaultMaxBytes() {
-        long all = MemoryUse.systemBytes();
-        return all > 0 ? Math.min(MAX_MEMORY_BYTES, all / SYSTEM_MEMORY_DIVISOR) : MAX_MEMORY_BYTES;
-    }
-
     private static byte[] setupCode() {
         try (InputStream source = Resources.open(Sandbox.class, CHUNK_NAME + ".lua")) {
             return source.readAllBytes();
@@ -86,7 +77,7 @@ final class Sandbox {
         }
     }
 
-    LuaState state() {
+    public LuaState state() {
         return state;
     }
 
@@ -96,57 +87,48 @@ final class Sandbox {
      * Compiles source code and pushes the function on the main thread's stack. Returns the error message, or null on
      * success.
      */
-    @Nullable
-    String compile(byte[] code, int from, String name) {
+    public @Nullable String compile(byte[] code, int from, String name) {
         return state.compile(code, from, ("@" + name).getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Pops the compiled function into the registry and returns its {@link Script#key}. */
-    int ref() {
+    /** Pops the compiled function into the registry and returns its key. */
+    public int ref() {
         return Lua.ref(state.main());
     }
 
     /** Removes a compiled function from the registry. */
-    void release(int key) {
+    public void release(int key) {
         Lua.unref(state.main(), key);
     }
 
     // ------------------------------------------------------------------ running
 
     /** Runs an EVAL script. Keys and arguments are passed in the globals KEYS and ARGV. */
-    Outcome runScript(ScriptRun run, Args args, int firstKey, int keys) {
+    public Outcome runScript(int key, Invocation run) {
         long thread = state.prepare();
         Lua.pushRef(thread, variables);
         Lua.pushRef(thread, keysName);
-        array(thread, args, firstKey, firstKey + keys);
+        run.pushKeys(thread);
         Lua.rawSet(thread, -3);
         Lua.pushRef(thread, argvName);
-        array(thread, args, firstKey + keys, args.count());
+        run.pushArguments(thread);
         Lua.rawSet(thread, -3);
         Lua.setTop(thread, 0);
-        Lua.pushRef(thread, run.script.key());
+        Lua.pushRef(thread, key);
         return state.run(0, run);
     }
 
     /** Runs a function. Keys and arguments are passed as its two parameters. */
-    Outcome runFunction(ScriptRun run, Args args, int firstKey, int keys) {
+    public Outcome runFunction(int key, Invocation run) {
         long thread = state.prepare();
-        Lua.pushRef(thread, run.script.key());
-        array(thread, args, firstKey, firstKey + keys);
-        array(thread, args, firstKey + keys, args.count());
+        Lua.pushRef(thread, key);
+        run.pushKeys(thread);
+        run.pushArguments(thread);
         return state.run(2, run);
     }
 
-    private static void array(long thread, Args args, int from, int to) {
-        Lua.createTable(thread, to - from, 0);
-        for (int i = from; i < to; i++) {
-            Lua.push(thread, args.array(i), args.offset(i), args.length(i));
-            Lua.rawSet(thread, -2, i - from + 1);
-        }
-    }
-
     /** Pops a compiled library from the main thread's stack and runs it, so that it registers its functions. */
-    Outcome load(LuaState.@Nullable Watchdog watchdog) {
+    public Outcome load(LuaState.@Nullable Watchdog watchdog) {
         afterRun(false);
         long main = state.main();
         long thread = state.prepare();
@@ -164,7 +146,7 @@ final class Sandbox {
     }
 
     /** Counts a run or a compilation. Collects garbage periodically, and after a failed run that left the state large. */
-    void afterRun(boolean failed) {
+    public void afterRun(boolean failed) {
         if (++runs >= GC_PERIOD || failed && state.isLarge()) {
             runs = 0;
             state.collectGarbage(GC_PERIOD);
@@ -174,10 +156,10 @@ final class Sandbox {
     // ------------------------------------------------------------------ errors
 
     /** An error reply. {@code counted} is true if the error statistics already include it. */
-    record Failure(String text, boolean counted) {}
+    public record Failure(String text, boolean counted) {}
 
     /** Returns the error reply for a failed run, including the script's name and line. */
-    Failure failure(Outcome outcome, String name) {
+    public Failure failure(Outcome outcome, String name) {
         long thread = state.thread();
         Lua.Frame location = location(thread);
         String where =
@@ -187,7 +169,7 @@ final class Sandbox {
     }
 
     /** As {@link #failure}, without the location. */
-    Failure failureWithoutLocation(Outcome outcome) {
+    public Failure failureWithoutLocation(Outcome outcome) {
         long thread = state.thread();
         return describe(outcome, thread, location(thread));
     }
