@@ -14,6 +14,7 @@
 
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>

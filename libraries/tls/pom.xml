@@ -14,6 +14,7 @@
 
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <!-- BoringSSL, the faster TLS engine. The JDK's engine is used where it does not load. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-classes</artifactId></dependency>

@@ -1,8 +1,9 @@
 package dev.vedette.store;
 
+import dev.vedette.net.VertxInternals;
 import dev.vedette.store.state.gate.GroupCommit;
+import io.vertx.core.Context;
 import io.vertx.core.Handler;
-import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchScheduler {
 
-    private final ContextInternal context;
+    private final Context context;
     private final Handler<Void> endOrWait = _ -> endOrWait();
     private final Handler<Void> end = _ -> end();
     private GroupCommit group = new GroupCommit();
@@ -22,7 +23,7 @@ final class BatchScheduler {
     private boolean open;
     private @Nullable Future<?> deadline;
 
-    BatchScheduler(ContextInternal context) {
+    BatchScheduler(Context context) {
         this.context = context;
     }
 
@@ -47,7 +48,11 @@ final class BatchScheduler {
             end();
         } else {
             // Vert.x's timers count in milliseconds.
-            deadline = context.nettyEventLoop().schedule(() -> context.dispatch(end), delayNanos, TimeUnit.NANOSECONDS);
+            deadline = VertxInternals.eventLoop(context)
+                    .schedule(
+                            () -> VertxInternals.dispatch(context, this, BatchScheduler::end),
+                            delayNanos,
+                            TimeUnit.NANOSECONDS);
         }
     }
 

@@ -1,11 +1,10 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.net.VertxInternals;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.internal.VertxBootstrap;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Creates a minimal Vert.x instance with one event loop per node. */
@@ -25,14 +24,7 @@ public final class NodeVertx {
             log.log(System.Logger.Level.WARNING, choice.note());
         }
         log.log(System.Logger.Level.DEBUG, "Network transport: " + choice.name());
-        // Passing both lists skips Vert.x's service lookup, which would open every jar.
-        return VertxBootstrap.create()
-                .options(options(nodes))
-                .transport(choice.transport())
-                .serviceProviders(List.of())
-                .verticleFactories(List.of())
-                .init()
-                .vertx();
+        return VertxInternals.startWithoutServices(options(nodes), choice.transport());
     }
 
     /** Returns the options shared by all of Vedette's Vert.x instances. */

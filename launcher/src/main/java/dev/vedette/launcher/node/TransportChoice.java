@@ -1,7 +1,6 @@
 package dev.vedette.launcher.node;
 
-import io.vertx.core.impl.transports.EpollTransport;
-import io.vertx.core.impl.transports.NioTransport;
+import dev.vedette.net.VertxInternals;
 import io.vertx.core.spi.transport.Transport;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +60,8 @@ record TransportChoice(
 
     private static TransportChoice orNio(String name) {
         try {
-            Transport transport = name.equals("epoll") ? new EpollTransport() : new OneRingTransport();
+            Transport transport =
+                    name.equals("epoll") ? VertxInternals.epoll() : VertxInternals.ioUring(RingLoops::new);
             return transport.isAvailable()
                     ? new TransportChoice(name, transport, null)
                     : nio("The transport " + name + " is not available (" + transport.unavailabilityCause()
@@ -72,6 +72,6 @@ record TransportChoice(
     }
 
     private static TransportChoice nio(@Nullable String note) {
-        return new TransportChoice("nio", NioTransport.INSTANCE, note);
+        return new TransportChoice("nio", VertxInternals.nio(), note);
     }
 }

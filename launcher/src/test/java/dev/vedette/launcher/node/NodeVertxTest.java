@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.net.VertxInternals;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
-import io.vertx.core.spi.transport.Transport;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -25,7 +24,7 @@ class NodeVertxTest {
         VertxInternal vertx = (VertxInternal) NodeVertx.start(1, System.getLogger("test"));
         try {
             assertEquals(
-                    vertx.transport() instanceof OneRingTransport,
+                    TransportChoice.of().name().equals("io_uring"),
                     vertx.acceptorEventLoopGroup().equals(vertx.eventLoopGroup()));
             int port = vertx.createNetServer()
                     .connectHandler(socket -> socket.write("+"))
@@ -45,7 +44,7 @@ class NodeVertxTest {
     @Test
     void theLoopsOfIoThreadsAreBuiltLikeThoseOfVertx() throws Exception {
         VertxInternal vertx = (VertxInternal) NodeVertx.start(1, System.getLogger("test"));
-        EventLoopGroup loops = vertx.transport().eventLoopGroup(Transport.IO_EVENT_LOOP_GROUP, 2, Thread::new, 50);
+        EventLoopGroup loops = VertxInternals.newEventLoops(vertx, 2, Thread::new);
         try {
             assertEquals(vertx.eventLoopGroup().getClass(), loops.getClass());
             assertTrue(loops.shutdownGracefully(0, 30, TimeUnit.SECONDS).await(30, TimeUnit.SECONDS));
@@ -63,8 +62,7 @@ class NodeVertxTest {
                     .connect(server.getLocalPort(), "127.0.0.1")
                     .await(30, TimeUnit.SECONDS);
             try (Socket peer = server.accept()) {
-                Channel channel =
-                        ((NetSocketInternal) socket).channelHandlerContext().channel();
+                Channel channel = VertxInternals.channel(socket);
                 channel.eventLoop().execute(() -> {
                     channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {'+'}));
                     channel.close();

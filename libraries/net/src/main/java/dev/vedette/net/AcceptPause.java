@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -33,8 +32,7 @@ public final class AcceptPause extends ChannelDuplexHandler {
 
     /** Installs the handler on the listening socket that accepted this connection, unless it is already installed. */
     public static void watch(NetSocket accepted, System.Logger log) {
-        Channel listening =
-                ((NetSocketInternal) accepted).channelHandlerContext().channel().parent();
+        Channel listening = VertxInternals.channel(accepted).parent();
         ChannelPipeline pipeline = listening == null ? null : listening.pipeline();
         if (pipeline != null && pipeline.get(NAME) == null) {
             pipeline.addFirst(NAME, new AcceptPause(log));

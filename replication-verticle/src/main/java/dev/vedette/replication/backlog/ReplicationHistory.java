@@ -3,9 +3,9 @@ package dev.vedette.replication.backlog;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication.ChangeBatch;
 import dev.vedette.bus.local.ToReplication.IdentityChanged;
+import dev.vedette.net.VertxInternals;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
@@ -164,7 +164,7 @@ public final class ReplicationHistory {
         }
         Buffer tail = Buffer.buffer((int) (offset - from));
         for (ByteBuf slice : backlog.slices(from, backlog.end())) {
-            tail.appendBuffer(BufferInternal.buffer(slice));
+            tail.appendBuffer(VertxInternals.buffer(slice));
             slice.release();
         }
         return tail;

@@ -9,13 +9,13 @@ import dev.vedette.bus.local.ToReplication.ReplicaLink;
 import dev.vedette.bus.local.ToReplication.SnapshotChunk;
 import dev.vedette.bus.local.ToReplication.SnapshotDone;
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.backlog.ReplicationHistory;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import io.netty.channel.ChannelOption;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import java.util.List;
 import java.util.Locale;
 
@@ -103,8 +103,8 @@ public final class Primary {
         }
         node.log().log(INFO, "Replica " + replica.name + " asks for synchronization");
         backlogs.returned(replica);
-        if (config.disableTcpNodelay() && !link.counted() && replica.socket() instanceof NetSocketInternal internal) {
-            internal.channelHandlerContext().channel().config().setOption(ChannelOption.TCP_NODELAY, false);
+        if (config.disableTcpNodelay() && !link.counted()) {
+            VertxInternals.channel(replica.socket()).config().setOption(ChannelOption.TCP_NODELAY, false);
         }
         if (!link.bareSync()) {
             if (compatibility.mayContinue(replica) && continues(replica)) {

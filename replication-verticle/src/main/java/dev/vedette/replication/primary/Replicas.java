@@ -3,12 +3,12 @@ package dev.vedette.replication.primary;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.node.NodeServices;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ final class Replicas {
     }
 
     Future<Void> send(ServedReplica replica, Buffer bytes) {
-        return send(replica, ((BufferInternal) bytes).getByteBuf());
+        return send(replica, VertxInternals.byteBuf(bytes));
     }
 
     /** Sends and releases the bytes. Disconnects the replica if the write fails. */

@@ -3,6 +3,7 @@ package dev.vedette.replication.primary;
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.bus.local.ToReplication.ReplicaLink;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.bus.TrafficCounter;
 import dev.vedette.wire.rdb.BundledModule;
@@ -17,8 +18,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -137,10 +136,10 @@ final class ServedReplica {
     ServedReplica(ReplicaLink link, Context context, TrafficCounter traffic, long nowMillis) {
         this.link = link;
         this.socket = link.socket();
-        this.channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+        this.channel = VertxInternals.channel(socket);
         this.context = context;
         this.traffic = traffic;
-        this.onOneLoop = ((ContextInternal) context).nettyEventLoop() == channel.eventLoop();
+        this.onOneLoop = VertxInternals.eventLoop(context) == channel.eventLoop();
         // A client without a port is a tool such as redis-cli, which stores or prints everything that it receives.
         boolean tool = link.listeningPort() == 0 || link.rdbOnly();
         ServerVersion announced = link.profile().announced();

@@ -7,13 +7,13 @@ import static java.lang.System.Logger.Level.WARNING;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication.Follow;
 import dev.vedette.bus.local.ToStore;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.replication.backlog.Backlog;
 import dev.vedette.replication.node.NodeServices;
 import dev.vedette.wire.bus.ReplicationConfig;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -152,6 +152,6 @@ final class DataGuard {
     }
 
     private static List<Buffer> buffers(List<ByteBuf> slices) {
-        return slices.stream().<Buffer>map(BufferInternal::buffer).toList();
+        return slices.stream().map(VertxInternals::buffer).toList();
     }
 }

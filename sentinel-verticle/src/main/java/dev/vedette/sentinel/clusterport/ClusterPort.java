@@ -2,6 +2,7 @@ package dev.vedette.sentinel.clusterport;
 
 import dev.vedette.bus.local.ClusterNode;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.Reply;
@@ -11,7 +12,6 @@ import dev.vedette.wire.tls.Encryption;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -120,18 +120,14 @@ final class ClusterPort {
             socket.exceptionHandler(failure -> socket.close());
             Encryption encryption = node.encryption();
             if (encryption != null) {
-                encryption
-                        .accept(((NetSocketInternal) socket)
-                                .channelHandlerContext()
-                                .channel())
-                        .addListener(handshake -> {
-                            if (!handshake.isSuccess()) {
-                                log.log(
-                                        Level.DEBUG,
-                                        "Error accepting cluster node connection from " + host + ": "
-                                                + Encryption.reason(handshake.cause()));
-                            }
-                        });
+                encryption.accept(VertxInternals.channel(socket)).addListener(handshake -> {
+                    if (!handshake.isSuccess()) {
+                        log.log(
+                                Level.DEBUG,
+                                "Error accepting cluster node connection from " + host + ": "
+                                        + Encryption.reason(handshake.cause()));
+                    }
+                });
             }
             socket.handler(this::received);
         }

@@ -12,6 +12,7 @@ import dev.vedette.commands.CommandTable;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
@@ -25,7 +26,6 @@ import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -190,8 +190,7 @@ public final class SentinelServer {
         Client client = new Client(++lastClientId, new SocketOutlet(socket, log), acl.defaultUser(), access::nowMs);
         if (with != null) {
             SocketAddress peer = socket.remoteAddress();
-            Channel channel =
-                    ((NetSocketInternal) socket).channelHandlerContext().channel();
+            Channel channel = VertxInternals.channel(socket);
             with.accept(channel).addListener(handshake -> {
                 if (handshake.isSuccess()) {
                     acl.loginByCertificate(

@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.net.HostNames;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.sharding.MessageLinks;
 import dev.vedette.syntax.ByteText;
@@ -13,7 +14,6 @@ import dev.vedette.wire.resp.RespFormatException;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
@@ -230,7 +230,7 @@ public final class RelayLinks implements MessageLinks {
             unsent = Buffer.buffer();
             if (socket != null) {
                 // Unlike NetSocket.close, this does not wait for a paused node to read the queued bytes.
-                ((NetSocketInternal) socket).channelHandlerContext().close();
+                VertxInternals.handlerContext(socket).close();
             }
         }
     }

@@ -17,12 +17,14 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.net.NetSocket;
+import io.vertx.core.internal.net.NetSocketInternal;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A store with real connections on embedded channels, whose event loop runs one task at a time. */
 final class GatedServer implements ServerEnvironment {
@@ -44,7 +46,7 @@ final class GatedServer implements ServerEnvironment {
         store.dataset.replication.streamKept = true;
         disk = new ManualDisk(store.dataset.appendOnly.progress);
         IoThreads unused = new IoThreads(
-                stub(ContextInternal.class, () -> {}), store.instance, store.dataset, store.stats, store.commands);
+                stub(ContextInternal.class, _ -> null), store.instance, store.dataset, store.stats, store.commands);
         clients = new Clients(
                 store.instance,
                 store.dataset,
@@ -58,18 +60,16 @@ final class GatedServer implements ServerEnvironment {
                 this::later);
     }
 
-    private static <T> T stub(Class<T> type, Runnable onCall) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
-            onCall.run();
-            return null;
-        }));
+    private static <T> T stub(Class<T> type, Function<String, @Nullable Object> onCall) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> onCall.apply(method.getName())));
     }
 
     /** A client. Output counts as received once it is written to the channel, because any flush could send it. */
     final class Peer extends ChannelOutboundHandlerAdapter {
         final EmbeddedChannel channel = new EmbeddedChannel();
         final ClientConnection connection = ClientConnection.open(
-                clients, stub(NetSocket.class, () -> channel.close()), "127.0.0.1:1", "127.0.0.1:2");
+                clients, stub(NetSocketInternal.class, this::socketCall), "127.0.0.1:1", "127.0.0.1:2");
         private final StringBuilder partial = new StringBuilder();
         private final Consumer<String> onLine;
 
@@ -79,6 +79,14 @@ final class GatedServer implements ServerEnvironment {
             store.users.resetToDefaultUser(connection.session());
             store.clients.registry.add(connection.session());
             channel.pipeline().addLast(this, connection);
+        }
+
+        private @Nullable Object socketCall(String method) {
+            if (method.equals("channelHandlerContext")) {
+                return stub(ChannelHandlerContext.class, _ -> channel);
+            }
+            channel.close();
+            return null;
         }
 
         /** Delivers inline commands in one read, without the event that ends a series of reads. */

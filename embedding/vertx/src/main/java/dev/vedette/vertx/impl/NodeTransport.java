@@ -1,10 +1,7 @@
 package dev.vedette.vertx.impl;
 
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFactory;
-import io.netty.channel.ServerChannel;
+import dev.vedette.net.VertxInternals;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.transport.Transport;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
@@ -12,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The network of one node: Vert.x's NIO transport, with a {@link FaultyChannel} for every TCP connection. */
-final class NodeTransport extends NioTransport implements Transport {
+final class NodeTransport implements Transport {
 
     private final int node;
     private final Partitions partitions;
@@ -39,16 +36,6 @@ final class NodeTransport extends NioTransport implements Transport {
 
     boolean isKilled() {
         return killed;
-    }
-
-    @Override
-    public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
-        return domainSocket ? super.channelFactory(true) : () -> FaultyChannel.outgoing(this);
-    }
-
-    @Override
-    public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
-        return domainSocket ? super.serverChannelFactory(true) : Listener::new;
     }
 
     private final class Listener extends NioServerSocketChannel {
@@ -83,6 +70,6 @@ final class NodeTransport extends NioTransport implements Transport {
 
     @Override
     public io.vertx.core.spi.transport.Transport implementation() {
-        return this;
+        return VertxInternals.nio(() -> FaultyChannel.outgoing(this), Listener::new);
     }
 }

@@ -1,12 +1,12 @@
 package dev.vedette.bus.local;
 
+import dev.vedette.net.VertxInternals;
 import dev.vedette.wire.tls.Encryption;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.channels.NotYetConnectedException;
@@ -25,11 +25,7 @@ public final class ReplicaSocket {
      * synchronous when called on the socket's event loop.
      */
     public static void hangUp(NetSocket socket) {
-        if (!(socket instanceof NetSocketInternal internal)) {
-            socket.close();
-            return;
-        }
-        Channel channel = internal.channelHandlerContext().channel();
+        Channel channel = VertxInternals.channel(socket);
         EventLoop loop = channel.eventLoop();
         if (loop.inEventLoop()) {
             hangUp(channel);
@@ -40,8 +36,7 @@ public final class ReplicaSocket {
 
     /** Returns true if the channel is still active. This can turn false before the socket's close handler has run. */
     public static boolean isOpen(NetSocket socket) {
-        return !(socket instanceof NetSocketInternal internal)
-                || internal.channelHandlerContext().channel().isActive();
+        return VertxInternals.channel(socket).isActive();
     }
 
     private static void hangUp(Channel channel) {

@@ -6,6 +6,7 @@ import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.controller.agent.ControlAgent;
 import dev.vedette.controller.agent.CopyIdentity;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Scripts;
 import dev.vedette.store.persistence.snapshot.Snapshots;
 import dev.vedette.store.replication.role.ReplicationOutbox;
@@ -17,7 +18,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.Message;
-import io.vertx.core.internal.ContextInternal;
 
 /** Handles messages and requests from the replication verticle. Runs on the store's event loop. */
 public final class ReplicationInbox {
@@ -32,7 +32,7 @@ public final class ReplicationInbox {
     private final Snapshots snapshots;
     private final DatasetReplacement fullSync;
     private final ControlAgent control;
-    private final ContextInternal context;
+    private final Context context;
 
     /** @param context the store verticle's context */
     public ReplicationInbox(
@@ -57,7 +57,7 @@ public final class ReplicationInbox {
         this.snapshots = snapshots;
         this.fullSync = fullSync;
         this.control = control;
-        this.context = (ContextInternal) context;
+        this.context = context;
     }
 
     public void take(Message<ToStore> message) {
@@ -119,12 +119,13 @@ public final class ReplicationInbox {
 
         @Override
         public boolean isReady() {
-            return context.nettyEventLoop().inEventLoop() && !scripts.mustDefer();
+            return VertxInternals.eventLoop(context).inEventLoop() && !scripts.mustDefer();
         }
 
         @Override
         public void take(Buffer bytes) {
-            context.dispatch(bytes, taking); // so that timers and tasks started by commands use the store's context
+            // Timers and tasks that the commands start must use the store's context.
+            VertxInternals.dispatch(context, bytes, taking);
         }
 
         private void apply(Buffer bytes) {
