@@ -13,6 +13,8 @@
   <!-- In class path order. The server's own jars come first, because every opened jar stays in memory. -->
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId></dependency>

@@ -12,8 +12,18 @@
   <name>Vedette: probabilistic</name>
   <description>Bloom and cuckoo filters, count-min sketches, top-k lists and t-digests.</description>
 
+  <properties>
+    <!-- The random tests run long enough to gain from the optimizing compiler. -->
+    <unit.test.jit/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-keyspace</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

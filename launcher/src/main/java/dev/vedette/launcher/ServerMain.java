@@ -3,6 +3,7 @@ package dev.vedette.launcher;
 import static dev.vedette.launcher.ProcessEnd.exit;
 import static dev.vedette.launcher.ProcessEnd.standardError;
 
+import dev.vedette.json.JsonExtension;
 import dev.vedette.launcher.config.CommandLine;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
@@ -19,9 +20,11 @@ import dev.vedette.launcher.node.Version;
 import dev.vedette.launcher.node.WarmUpSwitch;
 import dev.vedette.launcher.system.StateFileLock;
 import dev.vedette.machine.Jars;
+import dev.vedette.probabilistic.ProbabilisticExtension;
 import dev.vedette.sentinel.clusterport.ClusterPortException;
 import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.wire.resp.RedisVersion;
@@ -31,6 +34,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +81,7 @@ public final class ServerMain {
             System.getProperties()
                     .putIfAbsent("java.nio.channels.spi.SelectorProvider", "sun.nio.ch.EPollSelectorProvider");
         }
+        InstalledExtensions.installOnce(List.of(new JsonExtension(), new ProbabilisticExtension()));
         ServerConfig config = parse(commandLine);
         if (config.getBool("daemonize") && !Daemon.isRunning()) {
             exit(Daemon.start(log));

@@ -31,7 +31,8 @@ class StoreLayersTest {
             "command",
             "state",
             "platform",
-            "config");
+            "config",
+            "extension");
 
     /** The subpackages of {@code state}, from top to bottom. */
     private static final List<String> STATE_LAYERS =

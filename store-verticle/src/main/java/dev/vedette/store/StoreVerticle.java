@@ -7,8 +7,8 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.commands.Args;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
-import dev.vedette.store.config.BuiltInModules;
 import dev.vedette.store.config.FatalConfigException;
+import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.connection.ClientServer;
@@ -98,7 +98,7 @@ public final class StoreVerticle extends VerticleBase {
     public Future<?> start() {
         vertx.executeBlocking(Scheduling::prepare).onSuccess(prepared -> Scheduling.useShortTimeSlice());
         LocalCodec.register(vertx.eventBus());
-        for (String notice : BuiltInModules.notices(config)) {
+        for (String notice : InstalledExtensions.notices(config)) {
             log.log(Level.INFO, notice + ".");
         }
         for (MissingFeatures.Finding finding : MissingFeatures.in(config)) {

@@ -134,6 +134,11 @@ public final class Call extends Request {
         return Objects.requireNonNull(command);
     }
 
+    @Override
+    public String commandName() {
+        return command().fullName();
+    }
+
     /** Returns the client's selected database. */
     public Database db() {
         return database;
@@ -186,7 +191,7 @@ public final class Call extends Request {
         return session.caller != null;
     }
 
-    /** Returns whether the command comes from this node's master and must therefore not be rejected. */
+    @Override
     public boolean fromMaster() {
         return session.kind == Session.Kind.MASTER;
     }
@@ -209,6 +214,16 @@ public final class Call extends Request {
         return settings;
     }
 
+    @Override
+    public long integerDirective(String name) {
+        return settings.config().getLong(name);
+    }
+
+    @Override
+    public double doubleDirective(String name) {
+        return Double.parseDouble(settings.config().getString(name));
+    }
+
     public ServerStats stats() {
         return stats;
     }
@@ -221,6 +236,11 @@ public final class Call extends Request {
         return propagation;
     }
 
+    @Override
+    public void propagate(byte[]... replacement) {
+        propagation.command(replacement);
+    }
+
     public boolean inClusterMode() {
         return dataset.keyspace.isBySlot();
     }
@@ -230,12 +250,12 @@ public final class Call extends Request {
         return dataset.replication.isReplica();
     }
 
-    /** Returns whether the process has the memory for a value of this size. */
+    @Override
     public boolean hasRoomFor(long bytes) {
         return headroom.hasRoomFor(bytes);
     }
 
-    /** Returns whether an allocation of this size stays within maxmemory, after eviction if the policy allows that. */
+    @Override
     public boolean fitsMaxMemory(long bytes) {
         long rest = settings.maxMemoryBytes - bytes;
         return settings.maxMemoryBytes == 0
@@ -249,7 +269,7 @@ public final class Call extends Request {
 
     // ------------------------------------------------------------------ reading keys
 
-    /** Looks up a key argument for reading and counts a keyspace hit or miss. Returns null if the key is missing. */
+    @Override
     public @Nullable Object lookup(int arg) {
         return counted(arg, database.lookup(args.array(arg), args.offset(arg), args.length(arg)));
     }
@@ -287,25 +307,22 @@ public final class Call extends Request {
         return entry;
     }
 
-    /** Looks up a key argument for writing. Returns null if the key is missing. */
+    @Override
     public @Nullable Object lookupForWrite(int arg) {
         return database.lookupForWrite(args.array(arg), args.offset(arg), args.length(arg));
     }
 
-    /** Looks up a key argument without updating statistics or LRU/LFU data. Returns null if the key is missing. */
+    @Override
     public @Nullable Object peek(int arg) {
         return database.peek(args.array(arg), args.offset(arg), args.length(arg));
     }
 
-    /**
-     * Returns the value of a key argument for reading. Returns null if the key is missing or has the wrong type; the
-     * latter fails the call with WRONGTYPE.
-     */
+    @Override
     public <V extends Value> @Nullable V read(int arg, Class<V> type) {
         return ofType(lookup(arg), type);
     }
 
-    /** Like {@link #read}, but the caller may modify the value. */
+    @Override
     public <V extends Value> @Nullable V write(int arg, Class<V> type) {
         return ofType(lookupForWrite(arg), type);
     }
@@ -320,10 +337,7 @@ public final class Call extends Request {
         return ofType(database.lookupForWrite(key, 0, key.length), type);
     }
 
-    /**
-     * Returns the entry's value, or null for a null entry. If the type differs, fails the call with WRONGTYPE and
-     * returns null.
-     */
+    @Override
     public <V extends Value> @Nullable V ofType(@Nullable Object entry, Class<V> type) {
         if (entry == null) {
             return null;
@@ -379,12 +393,12 @@ public final class Call extends Request {
                 && !settings().importMode;
     }
 
-    /** Removes a key argument. Returns false if the key is missing or has expired. */
+    @Override
     public boolean remove(int arg) {
         return database.removeLive(args.array(arg), args.offset(arg), args.length(arg));
     }
 
-    /** Stores a value under a key argument, with no TTL. */
+    @Override
     public void put(int arg, Value value) {
         database.put(args.array(arg), args.offset(arg), args.length(arg), value, -1);
     }
@@ -404,10 +418,7 @@ public final class Call extends Request {
 
     // ------------------------------------------------------------------ changes
 
-    /**
-     * Reports one change to a key argument. This updates WATCH and client tracking, publishes the keyspace event,
-     * counts towards the save points and causes the command to be propagated.
-     */
+    @Override
     public void modified(int arg, NotifyClass notifyClass, String event) {
         changes++;
         dataset.keyChanges.touched(database, args, arg);

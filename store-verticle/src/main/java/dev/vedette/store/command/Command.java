@@ -2,10 +2,9 @@ package dev.vedette.store.command;
 
 import dev.vedette.commands.CommandSpec;
 import dev.vedette.commands.SharedCommand;
-import dev.vedette.store.state.session.Replies;
-import dev.vedette.syntax.ByteText;
-import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
+import dev.vedette.store.extension.ModuleCall;
+import dev.vedette.store.extension.ModuleCommand;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +75,15 @@ public final class Command extends CommandSpec<Command> {
             return new Command(
                     shared.name(),
                     shared.summary(),
-                    code == null ? null : call -> write(call.out(), code.run(client.apply(call), call.args())));
+                    code == null ? null : call -> call.out().write(code.run(client.apply(call), call.args())));
+        });
+    }
+
+    /** Adapts a command of an extension. */
+    public static Command of(ModuleCommand declared) {
+        return declared.convert(each -> {
+            Consumer<ModuleCall> code = each.handler();
+            return new Command(each.name(), each.summary(), code == null ? null : code::accept);
         });
     }
 
@@ -94,15 +101,5 @@ public final class Command extends CommandSpec<Command> {
     @Override
     protected Command blankCopy() {
         return new Command(name(), summary(), handler);
-    }
-
-    /** Writes a reply that was built as a value. This allocates, so it is not for hot paths. */
-    static void write(Replies out, Reply reply) {
-        if (reply instanceof Reply.Error(String text)) {
-            out.error(ByteText.encode(text));
-        } else {
-            byte[] encoded = RespEncoder.reply(reply, out.protocol() == 3).getBytes();
-            out.raw(encoded, 0, encoded.length);
-        }
     }
 }

@@ -24,6 +24,6 @@ public final class Help {
 
     /** Writes the help reply. Use this directly if HELP is an argument instead of a subcommand. */
     public static void write(Replies out, String container, String... lines) {
-        Command.write(out, ReplyValues.help(container, lines));
+        out.write(ReplyValues.help(container, lines));
     }
 }

@@ -3,14 +3,15 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Entries;
-import dev.vedette.store.state.session.Doubles;
+import dev.vedette.store.extension.ModuleCall;
 import dev.vedette.store.state.session.Replies;
+import dev.vedette.syntax.Doubles;
 
 /**
  * The part of a {@link Call} that needs no server state: its arguments and its reply. If an argument is invalid, the
  * accessor writes the error reply itself and sets {@link #failed()}.
  */
-abstract sealed class Request permits Call {
+abstract sealed class Request implements ModuleCall permits Call {
 
     Args args = Args.of();
     Replies out;
@@ -26,27 +27,27 @@ abstract sealed class Request permits Call {
     /** Returns the time for timeouts and statistics. Unlike {@link #nowMillis}, tests cannot advance it. */
     public abstract long wallMillis();
 
-    /** Returns the arguments, with the command name at index 0. */
+    @Override
     public Args args() {
         return args;
     }
 
-    /** Returns the number of arguments, including the command name. */
+    @Override
     public int argc() {
         return args.count();
     }
 
-    /** Returns the reply buffer. */
+    @Override
     public Replies out() {
         return out;
     }
 
-    /** Returns whether an error reply was written, in which case the handler must return. */
+    @Override
     public boolean failed() {
         return failed;
     }
 
-    /** Writes an error reply and marks the call as failed. */
+    @Override
     public void fail(String error) {
         out.error(error);
         failed = true;
@@ -62,7 +63,7 @@ abstract sealed class Request permits Call {
         return integerArg(arg, Errors.NOT_AN_INTEGER);
     }
 
-    /** Parses the argument as a 64-bit integer. Fails the call with {@code error} if it is invalid. */
+    @Override
     public long integerArg(int arg, String error) {
         if (!args.isInteger(arg)) {
             fail(error);
@@ -71,7 +72,7 @@ abstract sealed class Request permits Call {
         return args.integer(arg);
     }
 
-    /** Parses the argument as an integer. Fails the call with {@code error} if it is invalid or out of range. */
+    @Override
     public long integerArg(int arg, long min, long max, String error) {
         long value = integerArg(arg, error);
         if (!failed && (value < min || value > max)) {
@@ -101,7 +102,7 @@ abstract sealed class Request permits Call {
         return value;
     }
 
-    /** Parses the argument as a double. Fails the call with {@code error} if it is invalid or NaN. */
+    @Override
     public double doubleArg(int arg, String error) {
         double value = Doubles.parse(args.array(arg), args.offset(arg), args.length(arg));
         if (Double.isNaN(value)) {

@@ -70,12 +70,12 @@ public final class MissingFeatures {
                 continue; // a setting of a module
             }
             String path = line.words().get(1);
-            if (!BuiltInModules.isBuiltIn(path)) {
+            if (!InstalledExtensions.replace(path)) {
                 findings.add(new Finding("Module " + path + " was not loaded because Vedette cannot load modules. Its"
                         + " commands are unavailable; its keys are kept, saved and replicated unchanged"));
             } else if (line.words().size() > 2) {
-                findings.add(new Finding("The arguments of module " + path + " are ignored. Set the defaults of"
-                        + " filters with the bf-* and cf-* directives"));
+                findings.add(new Finding("The arguments of module " + path
+                        + " are ignored. Use its directives instead: see" + " docs/reference/configuration.md"));
             }
         }
         for (String name : List.of("shutdown-on-sigterm", "shutdown-on-sigint")) {

@@ -7,21 +7,17 @@ import dev.vedette.keyspace.PackableValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.config.InstalledExtensions;
+import dev.vedette.store.extension.Extension;
+import dev.vedette.store.extension.ModuleType;
 import dev.vedette.store.state.instance.Settings;
-import dev.vedette.store.type.bloom.BloomType;
-import dev.vedette.store.type.countmin.CountMinType;
-import dev.vedette.store.type.cuckoo.CuckooType;
 import dev.vedette.store.type.hash.HashType;
-import dev.vedette.store.type.json.JsonType;
 import dev.vedette.store.type.list.ListType;
 import dev.vedette.store.type.set.SetType;
 import dev.vedette.store.type.sortedset.SortedSetType;
 import dev.vedette.store.type.spi.DataType;
-import dev.vedette.store.type.spi.ModuleType;
 import dev.vedette.store.type.stream.StreamType;
 import dev.vedette.store.type.string.StringType;
-import dev.vedette.store.type.tdigest.TDigestType;
-import dev.vedette.store.type.topk.TopKType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,28 +26,31 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The registry of data types. A new type is one more line in {@link #ALL}. */
+/** The registry of data types: the core types, and those of the installed extensions. */
 public final class DataTypes {
 
-    /** In the order of the command reference. */
-    public static final List<DataType<?>> ALL = List.of(
-            new StringType(),
-            new ListType(),
-            new HashType(),
-            new SetType(),
-            new SortedSetType(),
-            new StreamType(),
-            new JsonType(),
-            new BloomType(),
-            new CuckooType(),
-            new CountMinType(),
-            new TopKType(),
-            new TDigestType());
+    static final List<DataType<?>> ALL = all();
 
     private static final Map<String, DataType<?>> BY_NAME = byName();
     private static final OpaqueType OPAQUE = new OpaqueType();
 
     private DataTypes() {}
+
+    private static List<DataType<?>> all() {
+        List<DataType<?>> types = new ArrayList<>(List.of(
+                new StringType(),
+                new ListType(),
+                new HashType(),
+                new SetType(),
+                new SortedSetType(),
+                new StreamType()));
+        for (Extension extension : InstalledExtensions.all()) {
+            for (ModuleType<?> type : extension.types()) {
+                types.add(new ExtensionType<>(type));
+            }
+        }
+        return List.copyOf(types);
+    }
 
     private static Map<String, DataType<?>> byName() {
         Map<String, DataType<?>> types = new HashMap<>();
@@ -78,19 +77,8 @@ public final class DataTypes {
     }
 
     /** Returns the module type with this name, or null if none is registered. */
-    public static @Nullable ModuleType<?> moduleType(String name) {
-        return BY_NAME.get(name) instanceof ModuleType<?> type ? type : null;
-    }
-
-    /** Returns the Redis modules whose types are registered. */
-    public static List<ModuleType.Provider> modules() {
-        List<ModuleType.Provider> modules = new ArrayList<>();
-        for (DataType<?> type : ALL) {
-            if (type instanceof ModuleType<?> module && !modules.contains(module.provider())) {
-                modules.add(module.provider());
-            }
-        }
-        return modules;
+    static @Nullable ExtensionType<?> moduleType(String name) {
+        return BY_NAME.get(name) instanceof ExtensionType<?> type ? type : null;
     }
 
     /** Returns the command families of all types. */
@@ -105,7 +93,7 @@ public final class DataTypes {
     /** Returns the lower-case names of the module types' commands. */
     public static Set<String> moduleCommands() {
         return ALL.stream()
-                .filter(ModuleType.class::isInstance)
+                .filter(ExtensionType.class::isInstance)
                 .flatMap(type -> type.commands().stream())
                 .flatMap(List::stream)
                 .map(Command::name)

@@ -4,11 +4,11 @@ import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.extension.ModuleType;
 import dev.vedette.store.type.hash.HashLoader;
 import dev.vedette.store.type.list.ListLoader;
 import dev.vedette.store.type.set.SetLoader;
 import dev.vedette.store.type.sortedset.SortedSetLoader;
-import dev.vedette.store.type.spi.ModuleType;
 import dev.vedette.store.type.spi.ValueLoader;
 import dev.vedette.store.type.stream.StreamLoader;
 import dev.vedette.wire.rdb.RdbIdempotence;
@@ -55,7 +55,7 @@ public abstract class ValueBuilder implements RdbVisitor {
 
     @Override
     public void opaque(byte[] name, RdbMeta about, int rdbType, byte[] payload) throws IOException {
-        ModuleType<?> type = DataTypes.moduleType(typeName);
+        ExtensionType<?> type = DataTypes.moduleType(typeName);
         built(name, about, type == null ? new OpaqueValue(typeName, rdbType, payload) : type.read(payload));
     }
 

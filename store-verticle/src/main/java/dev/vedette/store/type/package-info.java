@@ -1,6 +1,6 @@
 /**
- * The data types, one subpackage each, with their values, commands and RDB form. {@link dev.vedette.store.type.DataTypes}
- * lists them, and {@link dev.vedette.store.type.spi.DataType} is their interface.
+ * The core data types, one subpackage each, with their values, commands and RDB form. {@link dev.vedette.store.type.DataTypes}
+ * lists them with those of the extensions, and {@link dev.vedette.store.type.spi.DataType} is their interface.
  *
  * <p>A collection starts in a compact packed form and converts to its large form automatically. Reads return slices of
  * its arrays, valid until its next write.

@@ -53,7 +53,7 @@ class MissingFeaturesTest {
         assertEquals(List.of(), findings("loadmodule " + path));
         assertEquals(
                 List.of("Module " + path + " is not needed: its commands are built in"),
-                BuiltInModules.notices(
+                InstalledExtensions.notices(
                         ServerConfig.of(folder, "loadmodule " + path, "loadmodule /json/redisearch.so")));
         assertEquals(List.of("The arguments"), findings("loadmodule " + path + " INITIAL_SIZE 400"));
     }

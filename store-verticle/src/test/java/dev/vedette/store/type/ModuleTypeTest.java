@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.keyspace.StringValue;
 import dev.vedette.keyspace.Value;
-import dev.vedette.store.command.Command;
+import dev.vedette.store.extension.ModuleCommand;
+import dev.vedette.store.extension.ModuleType;
 import dev.vedette.store.type.spi.DataType;
-import dev.vedette.store.type.spi.ModuleType;
 import dev.vedette.wire.rdb.ModuleReader;
 import dev.vedette.wire.rdb.ModuleWriter;
 import dev.vedette.wire.rdb.RdbFormat;
@@ -34,12 +34,7 @@ class ModuleTypeTest {
     /** Stores each kind of field once. Its values are strings, to do without a value class. */
     private record SampleType(String name, int version) implements ModuleType<StringValue> {
         @Override
-        public Provider provider() {
-            return new Provider("sample", 1);
-        }
-
-        @Override
-        public List<List<Command>> commands() {
+        public List<ModuleCommand> commands() {
             return List.of();
         }
 
@@ -64,15 +59,16 @@ class ModuleTypeTest {
     }
 
     private static final SampleType TYPE = new SampleType("MBbloom--", 4);
+    private static final ExtensionType<StringValue> ADAPTER = new ExtensionType<>(TYPE);
 
     private static StringValue string(byte[] bytes) {
         return new StringValue(bytes);
     }
 
-    private static byte[] written(DataType<StringValue> type, String text) throws IOException {
+    private static byte[] written(SampleType type, String text) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         RdbWriter out = new RdbWriter(bytes::write, true, false);
-        type.write(string(text.getBytes(US_ASCII)), out);
+        new ExtensionType<>(type).write(string(text.getBytes(US_ASCII)), out);
         out.flush();
         assertEquals(RdbFormat.TYPE_MODULE_2, bytes.toByteArray()[0]);
         return Arrays.copyOfRange(bytes.toByteArray(), 1, bytes.size());
@@ -88,7 +84,7 @@ class ModuleTypeTest {
     @Test
     void readsWhatItWrote() throws IOException {
         for (String text : List.of("", "12345", "compressible ".repeat(100))) {
-            StringValue read = assertInstanceOf(StringValue.class, TYPE.read(written(TYPE, text)));
+            StringValue read = assertInstanceOf(StringValue.class, ADAPTER.read(written(TYPE, text)));
             assertEquals(text, new String(read.array(), 0, read.length(), US_ASCII));
         }
     }
@@ -96,7 +92,7 @@ class ModuleTypeTest {
     @Test
     void anUnknownVersionStaysOpaque() throws IOException {
         byte[] payload = written(new SampleType(TYPE.name(), 5), "hi");
-        OpaqueValue value = assertInstanceOf(OpaqueValue.class, TYPE.read(payload));
+        OpaqueValue value = assertInstanceOf(OpaqueValue.class, ADAPTER.read(payload));
         assertEquals(TYPE.name(), value.typeName());
         assertArrayEquals(payload, value.payload());
     }
@@ -106,12 +102,12 @@ class ModuleTypeTest {
         byte[] payload = written(TYPE, "hi");
         for (int length = 0; length < payload.length; length++) {
             byte[] truncated = Arrays.copyOf(payload, length);
-            assertThrows(RdbFormatException.class, () -> TYPE.read(truncated));
+            assertThrows(RdbFormatException.class, () -> ADAPTER.read(truncated));
         }
         byte[] longer = Arrays.copyOf(payload, payload.length + 2);
         longer[payload.length - 1] = 2;
-        String message = String.valueOf(
-                assertThrows(RdbFormatException.class, () -> TYPE.read(longer)).getMessage());
+        String message = String.valueOf(assertThrows(RdbFormatException.class, () -> ADAPTER.read(longer))
+                .getMessage());
         assertTrue(message.contains("MBbloom--: expected the end of the value"), message);
     }
 
@@ -125,7 +121,7 @@ class ModuleTypeTest {
             byte[] damaged = payload.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             try {
-                TYPE.read(damaged);
+                ADAPTER.read(damaged);
             } catch (RdbFormatException expected) {
                 refused++;
             } catch (RuntimeException bug) {

@@ -35,6 +35,7 @@ final class ClassPreloader implements Runnable {
 
     @Override
     public void run() {
+        BundledExtensions.install();
         StoreServer.loadCommands();
         link(
                 "io.netty.buffer.",

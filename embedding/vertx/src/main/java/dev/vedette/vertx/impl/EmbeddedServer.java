@@ -56,6 +56,7 @@ public final class EmbeddedServer extends EmbeddedNode {
 
     @Override
     Future<?> startNode() throws Exception {
+        BundledExtensions.install();
         ServerConfig config;
         try {
             config = configReader.call();

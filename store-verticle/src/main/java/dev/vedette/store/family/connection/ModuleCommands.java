@@ -7,9 +7,9 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.config.InstalledExtensions;
+import dev.vedette.store.extension.Extension;
 import dev.vedette.store.state.session.Replies;
-import dev.vedette.store.type.DataTypes;
-import dev.vedette.store.type.spi.ModuleType;
 import java.util.List;
 
 /** MODULE. The list names the Redis modules whose data types are built in. Loading is rejected. */
@@ -42,9 +42,9 @@ public final class ModuleCommands {
 
     /** Writes the module list of MODULE LIST and HELLO. */
     static void list(Replies out) {
-        List<ModuleType.Provider> modules = DataTypes.modules();
+        List<Extension> modules = InstalledExtensions.all();
         out.array(modules.size());
-        for (ModuleType.Provider module : modules) {
+        for (Extension module : modules) {
             out.map(4);
             out.bulk("name");
             out.bulk(module.name());

@@ -5,7 +5,7 @@ import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.sandbox.Arguments;
-import dev.vedette.store.state.session.Doubles;
+import dev.vedette.syntax.Doubles;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 

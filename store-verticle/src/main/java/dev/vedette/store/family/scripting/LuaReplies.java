@@ -4,8 +4,8 @@ import dev.vedette.lua.Lua;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.sandbox.Arguments;
 import dev.vedette.lua.sandbox.TraversalBudget;
-import dev.vedette.store.state.session.Doubles;
 import dev.vedette.store.state.session.Replies;
+import dev.vedette.syntax.Doubles;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

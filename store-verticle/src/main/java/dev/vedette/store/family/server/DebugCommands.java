@@ -420,7 +420,7 @@ public final class DebugCommands {
 
     /** Blocks the event loop, which stops all clients and timers of this node. */
     private static void sleep(Call call) {
-        double seconds = dev.vedette.store.state.session.Doubles.parse(
+        double seconds = dev.vedette.syntax.Doubles.parse(
                 call.args().array(2), call.args().offset(2), call.args().length(2));
         try {
             Thread.sleep(Math.max(0, Double.isNaN(seconds) ? 0 : (long) (seconds * 1000)));

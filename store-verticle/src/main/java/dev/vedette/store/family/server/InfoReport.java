@@ -12,7 +12,9 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.LatencyHistogram;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
+import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.store.extension.Extension;
 import dev.vedette.store.family.persistence.Shutdown;
 import dev.vedette.store.family.scripting.Scripting;
 import dev.vedette.store.replication.role.Roles;
@@ -29,8 +31,6 @@ import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.CommandLog;
 import dev.vedette.store.state.stats.CommandLogs;
 import dev.vedette.store.state.stats.ServerStats;
-import dev.vedette.store.type.DataTypes;
-import dev.vedette.store.type.spi.ModuleType;
 import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
 import java.util.Locale;
@@ -614,7 +614,7 @@ final class InfoReport {
     // ------------------------------------------------------------------ commands and errors
 
     private void modules() {
-        for (ModuleType.Provider module : DataTypes.modules()) {
+        for (Extension module : InstalledExtensions.all()) {
             field(
                     "module",
                     "name=" + module.name() + ",ver=" + module.version()

@@ -2,8 +2,8 @@ package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Value;
+import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.type.DataTypes;
-import dev.vedette.store.type.spi.CommandWriter;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.rdb.RdbSink;
 import java.io.IOException;

@@ -64,14 +64,6 @@ public final class Settings {
     public int streamIdmpDurationSeconds = 100;
     public int streamIdmpMaxSize = 100;
     public int hllSparseMaxBytes;
-    public double bloomErrorRate;
-    public long bloomCapacity;
-    public long bloomExpansion;
-    public long cuckooCapacity;
-    public long cuckooBucketSize;
-    public long cuckooMaxIterations;
-    public long cuckooExpansion;
-    public long cuckooMaxFilters;
     /** DEBUG SET-ACTIVE-EXPIRE. */
     public boolean activeExpire = true;
 
@@ -105,6 +97,11 @@ public final class Settings {
 
     Settings(ServerConfig config) {
         this.config = config;
+    }
+
+    /** Returns the configuration, for directives that are not cached. */
+    public ServerConfig config() {
+        return config;
     }
 
     /**
@@ -159,19 +156,7 @@ public final class Settings {
         lazyfreeLazyUserDel = flag("lazyfree-lazy-user-del");
         lazyfreeLazyUserFlush = flag("lazyfree-lazy-user-flush");
         readEncodings();
-        readFilterDefaults();
         readMemory(keyspace);
-    }
-
-    private void readFilterDefaults() {
-        bloomErrorRate = Double.parseDouble(text("bf-error-rate"));
-        bloomCapacity = number("bf-initial-size");
-        bloomExpansion = number("bf-expansion-factor");
-        cuckooCapacity = number("cf-initial-size");
-        cuckooBucketSize = number("cf-bucket-size");
-        cuckooMaxIterations = number("cf-max-iterations");
-        cuckooExpansion = number("cf-expansion-factor");
-        cuckooMaxFilters = number("cf-max-expansions");
     }
 
     private void readEncodings() {

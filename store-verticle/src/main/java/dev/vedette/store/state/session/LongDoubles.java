@@ -1,5 +1,6 @@
 package dev.vedette.store.state.session;
 
+import dev.vedette.syntax.Doubles;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

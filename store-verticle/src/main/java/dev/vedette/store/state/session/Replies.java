@@ -2,7 +2,12 @@ package dev.vedette.store.state.session;
 
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.StringValue;
+import dev.vedette.store.extension.ReplyWriter;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
+import dev.vedette.syntax.Doubles;
+import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.resp.RespEncoder;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
@@ -20,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * be followed by that many replies, or twice as many for a map. In RESP2, missing types are encoded as in Redis: maps
  * and sets as arrays, doubles as bulk strings, and booleans as integers.
  */
-public final class Replies {
+public final class Replies implements ReplyWriter {
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -100,7 +105,7 @@ public final class Replies {
         this.protocol = protocol;
     }
 
-    /** Returns the protocol version, 2 or 3. */
+    @Override
     public int protocol() {
         return protocol;
     }
@@ -421,7 +426,17 @@ public final class Replies {
 
     // ------------------------------------------------------------------ simple replies
 
-    /** Writes {@code +OK}. */
+    @Override
+    public void write(Reply reply) {
+        if (reply instanceof Reply.Error(String text)) {
+            error(ByteText.encode(text));
+        } else {
+            byte[] encoded = RespEncoder.reply(reply, protocol == 3).getBytes();
+            raw(encoded, 0, encoded.length);
+        }
+    }
+
+    @Override
     public void ok() {
         put(OK);
     }
@@ -436,7 +451,7 @@ public final class Replies {
         put(PONG);
     }
 
-    /** Writes a simple string, which must not contain line breaks. */
+    @Override
     public void simple(String text) {
         if (muted) {
             return;
@@ -458,9 +473,7 @@ public final class Replies {
         length = at;
     }
 
-    /**
-     * Writes an error. The text includes the code, as in {@code ERR no such key}. Line breaks are replaced with spaces.
-     */
+    @Override
     public void error(String text) {
         error(text, false);
     }
@@ -479,12 +492,12 @@ public final class Replies {
         put(bytes);
     }
 
-    /** Writes a 64-bit integer. */
+    @Override
     public void integer(long value) {
         header(':', value);
     }
 
-    /** Writes a boolean: #t or #f in RESP3, 1 or 0 in RESP2. */
+    @Override
     public void bool(boolean value) {
         if (protocol == 3) {
             put(value ? new byte[] {'#', 't', '\r', '\n'} : new byte[] {'#', 'f', '\r', '\n'});
@@ -493,7 +506,7 @@ public final class Replies {
         }
     }
 
-    /** Writes a missing value: null in RESP3, a null bulk string in RESP2. */
+    @Override
     public void nil() {
         put(protocol == 3 ? NULL : NULL_BULK);
     }
@@ -505,12 +518,12 @@ public final class Replies {
 
     // ------------------------------------------------------------------ strings
 
-    /** Writes a bulk string. */
+    @Override
     public void bulk(byte[] bytes) {
         bulk(bytes, 0, bytes.length);
     }
 
-    /** Writes an array range as a bulk string. */
+    @Override
     public void bulk(byte[] array, int offset, int count) {
         if (muted) {
             return;
@@ -554,7 +567,7 @@ public final class Replies {
         buffer[length++] = '\n';
     }
 
-    /** Writes text as a UTF-8 bulk string. */
+    @Override
     public void bulk(String text) {
         bulk(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -589,7 +602,7 @@ public final class Replies {
         buffer[length++] = '\n';
     }
 
-    /** Writes a double formatted by {@link Doubles#text}: {@code ,3.5} in RESP3, a bulk string in RESP2. */
+    @Override
     public void dbl(double value) {
         long integer = (long) value;
         // Allocation-free path for integral scores, the common case. Zero is excluded because it may be -0.
@@ -653,12 +666,12 @@ public final class Replies {
 
     // ------------------------------------------------------------------ aggregates
 
-    /** Starts an array of {@code count} replies. */
+    @Override
     public void array(long count) {
         header('*', count);
     }
 
-    /** Starts a map with the given number of pairs. */
+    @Override
     public void map(int pairs) {
         if (protocol == 3) {
             header('%', pairs);
@@ -677,15 +690,13 @@ public final class Replies {
         header(protocol == 3 ? '>' : '*', count);
     }
 
-    /**
-     * Starts an aggregate whose length is not known yet. Returns a mark to pass to one of the {@code close} methods.
-     */
+    @Override
     public int open() {
         openAt = openAt < 0 ? length : openAt;
         return length;
     }
 
-    /** Completes an aggregate as an array, by inserting its header at {@code mark}. */
+    @Override
     public void closeArray(int mark, int count) {
         close(mark, '*', count);
     }

@@ -2,7 +2,7 @@ package dev.vedette.store.type.sortedset;
 
 import dev.vedette.commands.Args;
 import dev.vedette.store.command.Call;
-import dev.vedette.store.state.session.Doubles;
+import dev.vedette.syntax.Doubles;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.sortedset;
 
 import dev.vedette.store.command.Call;
-import dev.vedette.store.state.session.Doubles;
+import dev.vedette.syntax.Doubles;
 import java.nio.charset.StandardCharsets;
 
 /** Propagates a stored sorted set by content, for commands with an option that older replicas lack. */

@@ -3,6 +3,7 @@ package dev.vedette.store.type.spi;
 import dev.vedette.keyspace.PackableValue;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;

@@ -1,5 +1,5 @@
 /**
- * The interfaces that a data type implements. docs/internals/extending.md shows how to add one.
+ * The interfaces that a core data type implements. Extensions use {@link dev.vedette.store.extension}.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -1,6 +1,6 @@
 package dev.vedette.store.type.string;
 
-import dev.vedette.store.type.sketch.MurmurHash;
+import dev.vedette.keyspace.MurmurHash;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

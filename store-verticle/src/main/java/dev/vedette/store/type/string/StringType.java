@@ -3,7 +3,7 @@ package dev.vedette.store.type.string;
 import dev.vedette.keyspace.StringValue;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.type.spi.CommandWriter;
+import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.type.spi.DataType;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;

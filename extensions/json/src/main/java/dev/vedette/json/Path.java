@@ -1,0 +1,48 @@
+package dev.vedette.json;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+
+/**
+ * A parsed path.
+ *
+ * @param text the path in JSONPath syntax
+ * @param legacy whether the client used the legacy syntax, which replies with one result instead of a list
+ */
+record Path(String text, boolean legacy, List<Selector.Segment> segments) {
+
+    private static final Path ROOT = new Path("$", false, List.of());
+    /** The default of optional path arguments. */
+    static final Path LEGACY_ROOT = new Path("$", true, List.of());
+
+    private static final int QUOTED_MAX = 128;
+
+    static Path parse(String text) {
+        if (text.equals("$")) {
+            return ROOT;
+        }
+        if (text.equals(".")) {
+            return LEGACY_ROOT;
+        }
+        boolean legacy = !(text.startsWith("$") && ".[ \t\r\n".indexOf(text.charAt(1)) >= 0);
+        String full = !legacy ? text : text.startsWith(".") ? "$" + text : "$." + text;
+        return new Path(full, legacy, PathParser.parse(full));
+    }
+
+    boolean isRoot() {
+        return segments.isEmpty();
+    }
+
+    /** Returns the error for a path without a suitable match. The suffix may name the expected kind. */
+    Refusal missing(String suffix) {
+        return new Refusal("ERR Path '" + quoted(text) + "' does not exist" + suffix);
+    }
+
+    /** Shortens text for an error reply, and converts it to a byte string. */
+    static String quoted(String text) {
+        String shown = text.length() <= QUOTED_MAX ? text : text.substring(0, QUOTED_MAX) + "...";
+        return new String(shown.getBytes(UTF_8), ISO_8859_1);
+    }
+}

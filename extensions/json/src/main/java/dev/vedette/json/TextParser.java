@@ -1,0 +1,164 @@
+package dev.vedette.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.Arrays;
+import java.util.Objects;
+
+/** Parses JSON text (RFC 8259, UTF-8) with Jackson's streaming parser. Syntax errors have the form of Redis's. Thread-safe. */
+final class TextParser {
+
+    /** Longer input is decoded incrementally. */
+    private static final int DECODED_AT_ONCE_MAX = 32 << 10;
+
+    private static final int NUMBER_LENGTH_MAX = 1000;
+
+    /** Clients choose the member names, so a table of names that is shared between parsers would be copied constantly. */
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
+    private TextParser() {}
+
+    static CanonicalWriter.Parsed parse(byte[] bytes, int offset, int length, Budget budget) {
+        budget.checkGrowth(0, length);
+        int depth = CanonicalCheck.depth(bytes, offset, offset + length);
+        if (depth != CanonicalCheck.FAILED) {
+            // The caller may reuse its array.
+            return CanonicalWriter.Parsed.of(
+                    new Packed(Arrays.copyOfRange(bytes, offset, offset + length), 0, length), depth);
+        }
+        // Jackson holds a long string twice, at two bytes per character.
+        budget.reserve(2L * length);
+        CanonicalWriter out = new CanonicalWriter(length, budget);
+        try (JsonParser parser = open(bytes, offset, length)) {
+            copy(parser, out, budget);
+        } catch (CharacterCodingException invalid) {
+            throw Refusal.unsupported("ERR JSON text is not valid UTF-8");
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return out.finish();
+    }
+
+    private static JsonParser open(byte[] bytes, int offset, int length) throws IOException {
+        // Jackson's byte parser would guess the encoding and accept overlong UTF-8 sequences.
+        if (length > DECODED_AT_ONCE_MAX) {
+            return FACTORY.createParser(
+                    new InputStreamReader(new ByteArrayInputStream(bytes, offset, length), UTF_8.newDecoder()));
+        }
+        CharBuffer chars = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, offset, length));
+        return FACTORY.createParser(chars.array(), 0, chars.limit());
+    }
+
+    private static void copy(JsonParser parser, CanonicalWriter out, Budget budget) throws IOException {
+        boolean complete = false;
+        try {
+            do {
+                copyToken(parser, out, budget);
+            } while (out.depth() > 0);
+            complete = true;
+            if (parser.nextToken() != null) {
+                throw error("trailing characters", parser.currentTokenLocation());
+            }
+        } catch (JsonProcessingException invalid) {
+            JsonLocation location = Objects.requireNonNullElse(invalid.getLocation(), parser.currentLocation());
+            throw error(complete ? "trailing characters" : reason(invalid), location);
+        }
+    }
+
+    private static void copyToken(JsonParser parser, CanonicalWriter out, Budget budget) throws IOException {
+        JsonToken token = parser.nextToken();
+        if (token == null) {
+            throw error("EOF while parsing a value", parser.currentLocation());
+        }
+        switch (token) {
+            case START_OBJECT, START_ARRAY -> {
+                if (out.depth() == budget.depthMax()) {
+                    throw Refusal.unsupported(located("recursion limit exceeded", parser.currentTokenLocation()));
+                }
+                out.open(token == JsonToken.START_OBJECT);
+            }
+            case END_OBJECT, END_ARRAY -> out.close(token == JsonToken.END_OBJECT);
+            case VALUE_TRUE -> out.scalar(Packed.TRUE);
+            case VALUE_FALSE -> out.scalar(Packed.FALSE);
+            case VALUE_NULL -> out.scalar(Packed.NULL);
+            default -> {
+                char[] chars = parser.getTextCharacters();
+                int from = parser.getTextOffset();
+                int to = from + parser.getTextLength();
+                if (token == JsonToken.FIELD_NAME) {
+                    out.name(chars, from, to);
+                } else if (token == JsonToken.VALUE_STRING) {
+                    out.string(chars, from, to);
+                } else if (!out.numberIfCanonical(chars, from, to)) {
+                    out.scalar(normalize(parser));
+                }
+            }
+        }
+    }
+
+    private static Packed normalize(JsonParser parser) throws IOException {
+        if (parser.getTextLength() <= NUMBER_LENGTH_MAX) {
+            String text = parser.getText();
+            if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT && !text.equals("-0")) {
+                BigInteger integer = new BigInteger(text);
+                if (integer.bitLength() <= (integer.signum() < 0 ? Long.SIZE - 1 : Long.SIZE)) {
+                    return Packed.ascii(text);
+                }
+            }
+            double value = Double.parseDouble(text);
+            if (Double.isFinite(value)) {
+                return Numbers.of(value);
+            }
+        }
+        throw Refusal.unsupported(located("number out of range", parser.currentTokenLocation()));
+    }
+
+    private static String reason(JsonProcessingException invalid) {
+        String message = String.valueOf(invalid.getOriginalMessage());
+        if (invalid instanceof JsonEOFException || message.startsWith("Unexpected end-of-input")) {
+            return "EOF while parsing a value";
+        } else if (message.contains("to start field name")) {
+            return "key must be a string";
+        } else if (message.contains("expecting a colon")) {
+            return "expected `:`";
+        } else if (message.contains("expecting comma")) {
+            return message.contains("Object") ? "expected `,` or `}`" : "expected `,` or `]`";
+        } else if (message.contains("CTRL-CHAR") && message.contains("escaped")) {
+            return "control character (\\u0000-\\u001F) found while parsing a string";
+        } else if (message.contains("escape")) {
+            return "invalid escape";
+        }
+        return message.contains("numeric value") ? "invalid number" : "expected value";
+    }
+
+    private static Refusal error(String reason, JsonLocation location) {
+        return new Refusal(located(reason, location));
+    }
+
+    private static String located(String reason, JsonLocation location) {
+        return reason + " at line " + location.getLineNr() + " column " + location.getColumnNr();
+    }
+}

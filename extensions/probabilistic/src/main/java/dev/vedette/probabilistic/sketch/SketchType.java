@@ -1,0 +1,52 @@
+package dev.vedette.probabilistic.sketch;
+
+import dev.vedette.keyspace.Value;
+import dev.vedette.store.extension.ModuleCommand;
+import dev.vedette.store.extension.ModuleType;
+import dev.vedette.wire.rdb.ModuleReader;
+import dev.vedette.wire.rdb.ModuleWriter;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The base class of the probabilistic types. Each one reads and writes one encoding version. */
+public abstract class SketchType implements ModuleType<SketchValue> {
+
+    private final String name;
+    private final int version;
+    private final List<ModuleCommand> family;
+
+    protected SketchType(String name, int version, List<ModuleCommand> family) {
+        this.name = name;
+        this.version = version;
+        this.family = family;
+    }
+
+    /** Like {@link #readFields}, for a value of the supported version. */
+    protected abstract @Nullable Value readCurrent(ModuleReader in) throws IOException;
+
+    @Override
+    public final String name() {
+        return name;
+    }
+
+    @Override
+    public final int version() {
+        return version;
+    }
+
+    @Override
+    public final List<ModuleCommand> commands() {
+        return family;
+    }
+
+    @Override
+    public final void writeFields(SketchValue value, ModuleWriter out) throws IOException {
+        value.write(out);
+    }
+
+    @Override
+    public final @Nullable Value readFields(ModuleReader in) throws IOException {
+        return in.version() == version ? readCurrent(in) : null;
+    }
+}

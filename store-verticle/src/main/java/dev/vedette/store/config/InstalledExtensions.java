@@ -1,0 +1,56 @@
+package dev.vedette.store.config;
+
+import dev.vedette.store.extension.Extension;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** The extensions of all servers in this class loader. The list never changes after its first use. Thread-safe. */
+@ApiStatus.Internal
+public final class InstalledExtensions {
+
+    private static @Nullable List<Extension> installed;
+
+    private InstalledExtensions() {}
+
+    /**
+     * Installs these extensions unless the list is in use already, and returns the list. Calling this first avoids the
+     * service lookup, which opens every jar.
+     */
+    public static synchronized List<Extension> installOnce(Iterable<Extension> extensions) {
+        if (installed == null) {
+            List<Extension> found = new ArrayList<>();
+            extensions.forEach(found::add);
+            found.sort(Comparator.comparing(Extension::name));
+            installed = List.copyOf(found);
+        }
+        return installed;
+    }
+
+    /** Returns the extensions, sorted by name. By default, they are the service providers on the store's class path. */
+    public static synchronized List<Extension> all() {
+        return installed != null
+                ? installed
+                : installOnce(ServiceLoader.load(Extension.class, Extension.class.getClassLoader()));
+    }
+
+    /** Returns whether an extension replaces a module file. The Debian takeover's checks.sh accepts the same names. */
+    static boolean replace(String path) {
+        Matcher file = Pattern.compile("(?:.*/)?(?:lib)?([^/]+)\\.(?:so|dylib)").matcher(path);
+        return file.matches() && all().stream().anyMatch(extension -> extension.replaces(file.group(1)));
+    }
+
+    /** Returns a notice for each {@code loadmodule} line that an extension replaces. */
+    public static List<String> notices(ServerConfig config) {
+        return config.moduleLines().stream()
+                .map(ConfigLine::words)
+                .filter(words -> words.getFirst().equals("loadmodule") && replace(words.get(1)))
+                .map(words -> "Module " + words.get(1) + " is not needed: its commands are built in")
+                .toList();
+    }
+}

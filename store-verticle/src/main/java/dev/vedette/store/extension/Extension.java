@@ -1,0 +1,26 @@
+package dev.vedette.store.extension;
+
+import java.util.List;
+
+/**
+ * The counterpart of one Redis module, declared as a {@link java.util.ServiceLoader} provider. Implementations are
+ * stateless, because the servers of a process share them.
+ */
+public interface Extension {
+
+    /** Returns the name for MODULE LIST, HELLO and INFO. */
+    String name();
+
+    /** Returns the version for MODULE LIST, HELLO and INFO. */
+    int version();
+
+    /** Returns the data types. Called once, when the first server starts. */
+    List<ModuleType<?>> types();
+
+    /**
+     * Returns whether this extension replaces the library of a {@code loadmodule} directive.
+     *
+     * @param library the file name without {@code lib} and without the suffix
+     */
+    boolean replaces(String library);
+}

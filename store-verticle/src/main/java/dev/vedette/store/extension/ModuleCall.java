@@ -1,0 +1,105 @@
+package dev.vedette.store.extension;
+
+import dev.vedette.commands.Args;
+import dev.vedette.keyspace.Entries;
+import dev.vedette.keyspace.NotifyClass;
+import dev.vedette.keyspace.Value;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of an extension's command. It gives access only to the arguments, the keys that they name, and the reply.
+ *
+ * <p>A handler writes exactly one reply, and reports each change with {@link #modified}. A method that fails the call has
+ * written the error reply. The call and the entries of its lookups are valid only until the handler returns.
+ */
+public interface ModuleCall {
+
+    /** Returns the declared name in lower case, in the form {@code config|get} for a subcommand. */
+    String commandName();
+
+    /** Returns the arguments, with the command name at index 0. */
+    Args args();
+
+    /** Returns the number of arguments, including the command name. */
+    int argc();
+
+    /** Parses the argument as a 64-bit integer. Fails the call with {@code error} if it is invalid. */
+    long integerArg(int arg, String error);
+
+    /** Parses the argument as an integer. Fails the call with {@code error} if it is invalid or out of range. */
+    long integerArg(int arg, long min, long max, String error);
+
+    /** Parses the argument as a double. Fails the call with {@code error} if it is invalid or NaN. */
+    double doubleArg(int arg, String error);
+
+    /** Returns the reply buffer. */
+    ReplyWriter out();
+
+    /** Writes an error reply and marks the call as failed. */
+    void fail(String error);
+
+    /** Returns whether an error reply was written, in which case the handler must return. */
+    boolean failed();
+
+    /**
+     * Returns the value of a key argument for reading. Returns null if the key is missing or has the wrong type; the
+     * latter fails the call with WRONGTYPE.
+     */
+    <V extends Value> @Nullable V read(int arg, Class<V> type);
+
+    /** Like {@link #read}, but the caller may modify the value. */
+    <V extends Value> @Nullable V write(int arg, Class<V> type);
+
+    /** Looks up a key argument for reading and counts a keyspace hit or miss. Returns null if the key is missing. */
+    @Nullable
+    Object lookup(int arg);
+
+    /** Looks up a key argument for writing. Returns null if the key is missing. */
+    @Nullable
+    Object lookupForWrite(int arg);
+
+    /** Looks up a key argument without updating statistics or LRU/LFU data. Returns null if the key is missing. */
+    @Nullable
+    Object peek(int arg);
+
+    /**
+     * Returns the entry's value, or null for a null entry. If the type differs, fails the call with WRONGTYPE and
+     * returns null.
+     */
+    <V extends Value> @Nullable V ofType(@Nullable Object entry, Class<V> type);
+
+    /** Returns the entry's value for a type check. Returns null for a null entry, and for a string without a value object. */
+    default @Nullable Value valueOf(@Nullable Object entry) {
+        return entry == null ? null : Entries.value(entry);
+    }
+
+    /** Stores a value under a key argument, with no TTL. */
+    void put(int arg, Value value);
+
+    /** Removes a key argument. Returns false if the key is missing or has expired. */
+    boolean remove(int arg);
+
+    /**
+     * Reports one change to a key argument. This updates WATCH and client tracking, publishes the keyspace event,
+     * counts towards the save points and causes the command to be propagated.
+     */
+    void modified(int arg, NotifyClass notifyClass, String event);
+
+    /** Sends this command to replicas and the AOF instead of the original one. May be called several times. */
+    void propagate(byte[]... replacement);
+
+    /** Returns whether the command comes from this node's master and must therefore not be rejected. */
+    boolean fromMaster();
+
+    /** Returns whether the process has the memory for a value of this size. */
+    boolean hasRoomFor(long bytes);
+
+    /** Returns whether an allocation of this size stays within maxmemory, after eviction if the policy allows that. */
+    boolean fitsMaxMemory(long bytes);
+
+    /** Returns the current value of an integer directive. */
+    long integerDirective(String name);
+
+    /** Returns the current value of a directive that holds a decimal fraction. */
+    double doubleDirective(String name);
+}

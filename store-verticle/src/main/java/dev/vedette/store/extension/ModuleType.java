@@ -1,0 +1,50 @@
+package dev.vedette.store.extension;
+
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.Value;
+import dev.vedette.wire.rdb.ModuleReader;
+import dev.vedette.wire.rdb.ModuleWriter;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A data type of an extension. It is stored as Redis stores a module's type: as a list of fields under a type name and an
+ * encoding version. Its values are of the kind {@code ValueType.MODULE}.
+ *
+ * <p>Implementations are stateless. {@link #writeFields} and {@link #rewrite} also run on snapshot threads, at the same
+ * time as read commands, and must not modify the value.
+ *
+ * @param <V> the class of the type's values
+ */
+public interface ModuleType<V extends Value> {
+
+    /** Returns the nine characters that TYPE reports. They equal {@link Value#typeName} of every value. */
+    String name();
+
+    List<ModuleCommand> commands();
+
+    /** Returns the encoding version that {@link #writeFields} produces. */
+    int version();
+
+    /** Writes the fields in the order that {@link #readFields} reads them. */
+    void writeFields(V value, ModuleWriter out) throws IOException;
+
+    /**
+     * Reads all fields of a value. The input is untrusted: RESTORE passes a client's payload. Runs on any thread.
+     *
+     * @return null if the version or the content is unsupported; the value is then kept as an {@link OpaqueValue}
+     * @throws IOException from {@link ModuleReader#corrupt} if the fields are invalid
+     */
+    @Nullable
+    Value readFields(ModuleReader in) throws IOException;
+
+    /**
+     * Writes commands that recreate the value, for slot migration and for an AOF without an RDB preamble.
+     *
+     * @return false, without any output, if the value is to be written as one RESTORE command
+     */
+    default boolean rewrite(byte[] key, V value, CommandWriter out) throws IOException {
+        return false;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.vedette.store.extension;
+
+import dev.vedette.syntax.Doubles;
+import dev.vedette.wire.resp.Reply;
+
+/** Encodes a reply in the client's protocol. The header of an aggregate must be followed by all of its elements. */
+public interface ReplyWriter {
+
+    /** Returns the protocol version, 2 or 3. */
+    int protocol();
+
+    /** Writes {@code +OK}. */
+    void ok();
+
+    /** Writes a simple string, which must not contain line breaks. */
+    void simple(String text);
+
+    /**
+     * Writes an error. The text includes the code, as in {@code ERR no such key}. Line breaks are replaced with spaces.
+     */
+    void error(String text);
+
+    /** Writes a 64-bit integer. */
+    void integer(long value);
+
+    /** Writes a boolean: #t or #f in RESP3, 1 or 0 in RESP2. */
+    void bool(boolean value);
+
+    /** Writes a missing value: null in RESP3, a null bulk string in RESP2. */
+    void nil();
+
+    /** Writes a bulk string. */
+    void bulk(byte[] bytes);
+
+    /** Writes an array range as a bulk string. */
+    void bulk(byte[] array, int offset, int count);
+
+    /** Writes text as a UTF-8 bulk string. */
+    void bulk(String text);
+
+    /** Writes a double formatted by {@link Doubles#text}: {@code ,3.5} in RESP3, a bulk string in RESP2. */
+    void dbl(double value);
+
+    /** Starts an array of {@code count} replies. */
+    void array(long count);
+
+    /** Starts a map with the given number of pairs. */
+    void map(int pairs);
+
+    /**
+     * Starts an aggregate whose length is not known yet. Returns a mark to pass to {@link #closeArray}.
+     */
+    int open();
+
+    /** Completes an aggregate as an array, by inserting its header at {@code mark}. */
+    void closeArray(int mark, int count);
+
+    /** Writes a reply that was built as a value. This allocates, so it is not for hot paths. */
+    void write(Reply reply);
+}

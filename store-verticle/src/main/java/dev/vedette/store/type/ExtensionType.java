@@ -1,0 +1,51 @@
+package dev.vedette.store.type;
+
+import dev.vedette.keyspace.OpaqueValue;
+import dev.vedette.keyspace.Value;
+import dev.vedette.store.command.Command;
+import dev.vedette.store.extension.CommandWriter;
+import dev.vedette.store.extension.ModuleType;
+import dev.vedette.store.type.spi.DataType;
+import dev.vedette.wire.rdb.ModuleReader;
+import dev.vedette.wire.rdb.ModuleWriter;
+import dev.vedette.wire.rdb.RdbFormat;
+import dev.vedette.wire.rdb.RdbWriter;
+import java.io.IOException;
+import java.util.List;
+
+/** Adapts the type of an extension to the store's commands and to the RDB format. */
+record ExtensionType<V extends Value>(ModuleType<V> type) implements DataType<V> {
+
+    @Override
+    public String name() {
+        return type.name();
+    }
+
+    @Override
+    public List<List<Command>> commands() {
+        return List.of(type.commands().stream().map(Command::of).toList());
+    }
+
+    @Override
+    public void write(V value, RdbWriter out) throws IOException {
+        ModuleWriter fields = new ModuleWriter(out, name(), type.version());
+        type.writeFields(value, fields);
+        fields.end();
+    }
+
+    @Override
+    public boolean rewrite(byte[] key, V value, CommandWriter out) throws IOException {
+        return type.rewrite(key, value, out);
+    }
+
+    /** Parses the payload of a value with this type's name. */
+    Value read(byte[] payload) throws IOException {
+        ModuleReader in = new ModuleReader(payload);
+        Value value = type.readFields(in);
+        if (value == null) {
+            return new OpaqueValue(name(), RdbFormat.TYPE_MODULE_2, payload);
+        }
+        in.end();
+        return value;
+    }
+}

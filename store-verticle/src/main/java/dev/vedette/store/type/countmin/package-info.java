@@ -1,7 +1,0 @@
-/** Count-min sketches: the value, the CMS commands and the RDB form. */
-@ApiStatus.Internal
-@NullMarked
-package dev.vedette.store.type.countmin;
-
-import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/** t-digests: the value, the TDIGEST commands and the RDB form. */
-@ApiStatus.Internal
-@NullMarked
-package dev.vedette.store.type.tdigest;
-
-import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/** Top-K sketches: the value, the TOPK commands and the RDB form. */
-@ApiStatus.Internal
-@NullMarked
-package dev.vedette.store.type.topk;
-
-import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.NullMarked;
