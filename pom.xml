@@ -28,6 +28,7 @@
     <module>libraries/testkit</module>
     <module>libraries/rdb</module>
     <module>libraries/net</module>
+    <module>libraries/socket</module>
     <module>libraries/tls</module>
     <module>libraries/topology</module>
     <module>libraries/controller</module>
@@ -102,6 +103,7 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId><version>${project.version}</version></dependency>

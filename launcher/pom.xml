@@ -29,6 +29,8 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tools</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-client</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- Sends Ratis's log to the process's log. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>

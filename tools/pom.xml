@@ -16,7 +16,8 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-client</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -20,6 +20,7 @@
 
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-embedded</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId></dependency>
     <!-- The aggregate rather than the API, so that an application's own JUnit version is always nearer and wins. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${spring.version}</version><scope>provided</scope></dependency>

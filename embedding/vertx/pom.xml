@@ -17,13 +17,13 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-client</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <!-- Embedded sentinels vote over RESP only. -->
     <dependency>
       <groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId>
       <exclusions>
         <exclusion><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></exclusion>
-        <exclusion><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
