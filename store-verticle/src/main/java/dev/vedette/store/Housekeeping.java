@@ -2,6 +2,7 @@ package dev.vedette.store;
 
 import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.platform.heap.CompactionPolicy;
+import dev.vedette.store.state.stats.Counter;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -70,8 +71,8 @@ final class Housekeeping {
     }
 
     private long countCommands() {
-        long commands = PROCESS_COMMANDS.addAndGet(server.stats.commandsProcessed - commandsCounted);
-        commandsCounted = server.stats.commandsProcessed;
+        long commands = PROCESS_COMMANDS.addAndGet(server.stats.get(Counter.COMMANDS_PROCESSED) - commandsCounted);
+        commandsCounted = server.stats.get(Counter.COMMANDS_PROCESSED);
         return commands;
     }
 
@@ -103,7 +104,7 @@ final class Housekeeping {
     /** Deletes expired keys in short slices. A replica expires only keys that its own clients wrote. */
     private void expire() {
         if (expiring
-                || !server.instance.settings.activeExpire
+                || !server.instance.settings().activeExpire
                 || server.dataset.persistence.loading
                 || server.clients.pauses.isActive()
                 || server.scripting.isBusy()) {
@@ -114,14 +115,14 @@ final class Housekeeping {
             server.dataset.changes.endUnit(false);
             return;
         }
-        if (server.instance.settings.importMode) {
+        if (server.instance.settings().importMode) {
             return;
         }
         ExpiryMode mode = server.dataset.keyspace.setExpiryMode(ExpiryMode.DELETE);
         long start = System.nanoTime();
         long deadline = start + EXPIRE_SLICE_NANOS;
-        long keysBefore = server.stats.expiredKeys;
-        long fieldsBefore = server.stats.expiredFields;
+        long keysBefore = server.stats.get(Counter.EXPIRED_KEYS);
+        long fieldsBefore = server.stats.get(Counter.EXPIRED_FIELDS);
         boolean all = true;
         for (int i = 0; i < server.dataset.keyspace.databaseCount(); i++) {
             all &= server.dataset.keyspace.database(i).expireDue(deadline);
@@ -129,12 +130,12 @@ final class Housekeeping {
         server.dataset.keyspace.setExpiryMode(mode);
         server.dataset.changes.endUnit(false);
         long nanos = System.nanoTime() - start;
-        server.stats.expireCycleNanos += nanos;
-        server.stats.activelyExpiredKeys += server.stats.expiredKeys - keysBefore;
-        server.stats.activelyExpiredFields += server.stats.expiredFields - fieldsBefore;
+        server.stats.add(Counter.EXPIRE_CYCLE_NANOS, nanos);
+        server.stats.add(Counter.ACTIVELY_EXPIRED_KEYS, server.stats.get(Counter.EXPIRED_KEYS) - keysBefore);
+        server.stats.add(Counter.ACTIVELY_EXPIRED_FIELDS, server.stats.get(Counter.EXPIRED_FIELDS) - fieldsBefore);
         server.latency.add("expire-cycle", TimeUnit.NANOSECONDS.toMillis(nanos), server.instance.clock.nowMillis());
         if (!all) {
-            server.stats.expiredTimeCapReached++;
+            server.stats.increment(Counter.EXPIRED_TIME_CAP_REACHED);
             expiring = true;
             server.instance.clock.after(EXPIRE_PAUSE_MILLIS, () -> {
                 expiring = false;

@@ -159,12 +159,11 @@ public final class StoreServer {
         ChangeStream changes = new ChangeStream(environment::changed);
         ServerClock clock =
                 new ServerClock(keyspace, environment::nowMillis, environment::dataClockOffsetMillis, environment);
-        instance = new Instance(config, log, clock, ReplicationState.newReplid());
-        instance.settings.follow(keyspace);
+        instance = new Instance(config, keyspace, log, clock, ReplicationState.newReplid());
         commandLogs = CommandLogs.of(config);
-        latency = new LatencyMonitor(instance.settings);
-        clients = new ClientState(clock, instance.settings);
-        dataset = new Dataset(keyspace, changes, clients, instance.settings, stats);
+        latency = new LatencyMonitor(instance);
+        clients = new ClientState(instance);
+        dataset = new Dataset(keyspace, changes, clients, instance, stats);
         dataset.persistence.lastSaveMillis = clock.startMillis();
         memory = new MemoryState(instance, dataset, clients.registry, stats);
         config.onChange(
@@ -395,7 +394,7 @@ public final class StoreServer {
                         .family(),
                 new CommandLogCommands(commandLogs).family(),
                 new HotKeysCommands(instance.clock, stats).family(),
-                new LatencyCommands(instance.settings, latency).family(),
+                new LatencyCommands(instance, latency).family(),
                 new MemoryCommands(instance.config, dataset, clients.registry, memory.usage, scripting, aside).family(),
                 new MonitorCommands(clients.monitors).family(),
                 new PersistenceCommands(dataset.persistence, saving, appendOnly, shutdown, scripting).family());

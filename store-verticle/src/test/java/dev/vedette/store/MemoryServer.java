@@ -8,6 +8,7 @@ import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.sharding.MessageLinks;
 import dev.vedette.store.sharding.migration.PeerLink;
+import dev.vedette.store.state.instance.Settings.Switch;
 import dev.vedette.testkit.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public final class MemoryServer {
             throw new IllegalArgumentException(e);
         }
         dispatcher = store.dispatcher;
-        store.instance.settings.auditsPropagation = true;
+        store.instance.setSwitch(Switch.AUDIT_PROPAGATION, true);
         store.dataset.changes.open(0);
         store.dataset.replication.streamKept = true;
     }

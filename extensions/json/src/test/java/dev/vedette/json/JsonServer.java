@@ -9,6 +9,7 @@ import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.state.instance.Settings.Switch;
 import dev.vedette.wire.resp.Reply;
 import java.util.Arrays;
 import java.util.Objects;
@@ -21,7 +22,7 @@ final class JsonServer {
 
     JsonServer() {
         // The audit digests the whole document around each command.
-        server.store.instance.settings.auditsPropagation = false;
+        server.store.instance.setSwitch(Switch.AUDIT_PROPAGATION, false);
     }
 
     /** Runs a command whose arguments are byte arrays, or objects that are sent as UTF-8 text. */

@@ -280,7 +280,7 @@ public final class BlockedClients {
             recorder.replyError(session, error);
             Command command = commands.get(session.lastCommand);
             if (command != null) {
-                command.stats.failed++;
+                command.stats.failed();
             }
             endWait(session);
         }
@@ -343,9 +343,7 @@ public final class BlockedClients {
         // The user's rules may have changed while the client was blocked.
         String refusal = accessControl.refusal(session, command, args, false);
         if (refusal != null) {
-            // As in Redis, the command counts as rejected instead of as a call.
-            command.stats.calls = Math.max(0, command.stats.calls - 1);
-            command.stats.rejected++;
+            command.stats.rejectedWhileBlocked();
             recorder.replyError(session, refusal);
             endWait(session);
             return true;

@@ -11,9 +11,11 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.state.client.KeyWaits;
 import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.state.memory.MemoryHeadroom;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class Call extends Request {
 
     private static final int PREFETCH_BATCH = 16;
-    private final Settings settings;
+    private final Instance instance;
     private final Dataset dataset;
     private final KeyWaits keyWaits;
     private final MemoryHeadroom headroom;
@@ -60,7 +62,7 @@ public final class Call extends Request {
     private @Nullable PropagationAudit audit;
 
     Call(
-            Settings settings,
+            Instance instance,
             Dataset dataset,
             KeyWaits keyWaits,
             MemoryHeadroom headroom,
@@ -69,7 +71,7 @@ public final class Call extends Request {
             Dispatcher dispatcher,
             Session session) {
         super(session.replies());
-        this.settings = settings;
+        this.instance = instance;
         this.dataset = dataset;
         this.keyWaits = keyWaits;
         this.headroom = headroom;
@@ -105,10 +107,10 @@ public final class Call extends Request {
         this.changes = 0;
         this.prefetchedTo = 0;
         propagation.reset();
-        if (settings.auditsPropagation) {
+        if (settings().auditsPropagation) {
             audit = PropagationAudit.before(this);
         }
-        if ((settings.notifyBits & NotifyClass.OVERWRITES) != 0) {
+        if ((settings().notifyBits & NotifyClass.OVERWRITES) != 0) {
             dataset.keyChanges.overwrites.beforeCommand(dataset.keyspace, session.database, command, args);
         }
     }
@@ -211,17 +213,17 @@ public final class Call extends Request {
     }
 
     public Settings settings() {
-        return settings;
+        return instance.settings();
     }
 
     @Override
     public long integerDirective(String name) {
-        return settings.config().getLong(name);
+        return instance.config.getLong(name);
     }
 
     @Override
     public double doubleDirective(String name) {
-        return Double.parseDouble(settings.config().getString(name));
+        return Double.parseDouble(instance.config.getString(name));
     }
 
     public ServerStats stats() {
@@ -257,9 +259,9 @@ public final class Call extends Request {
 
     @Override
     public boolean fitsMaxMemory(long bytes) {
-        long rest = settings.maxMemoryBytes - bytes;
-        return settings.maxMemoryBytes == 0
-                || (rest > 0 && (settings.evictionPolicy.evicts() || headroom.isUsageWithin(rest)));
+        long rest = settings().maxMemoryBytes - bytes;
+        return settings().maxMemoryBytes == 0
+                || (rest > 0 && (settings().evictionPolicy.evicts() || headroom.isUsageWithin(rest)));
     }
 
     /** Returns whether the client may read keys that no argument names, as SORT's BY and GET patterns do. */
@@ -283,9 +285,9 @@ public final class Call extends Request {
     public @Nullable Object lookupNoNotify(int arg) {
         Object entry = peek(arg);
         if (entry == null) {
-            stats.keyspaceMisses++;
+            stats.increment(Counter.KEYSPACE_MISSES);
         } else {
-            stats.keyspaceHits++;
+            stats.increment(Counter.KEYSPACE_HITS);
         }
         return entry;
     }
@@ -297,12 +299,12 @@ public final class Call extends Request {
 
     private @Nullable Object counted(int arg, @Nullable Object entry) {
         if (entry == null) {
-            stats.keyspaceMisses++;
-            if ((settings.notifyBits & NotifyClass.KEY_MISS.bit()) != 0) {
+            stats.increment(Counter.KEYSPACE_MISSES);
+            if ((settings().notifyBits & NotifyClass.KEY_MISS.bit()) != 0) {
                 dataset.keyChanges.publish(NotifyClass.KEY_MISS, "keymiss", args.bytes(arg), database.number());
             }
         } else {
-            stats.keyspaceHits++;
+            stats.increment(Counter.KEYSPACE_HITS);
         }
         return entry;
     }
@@ -422,7 +424,7 @@ public final class Call extends Request {
     public void modified(int arg, NotifyClass notifyClass, String event) {
         changes++;
         dataset.keyChanges.touched(database, args, arg);
-        if (settings.notifyBits != 0) {
+        if (settings().notifyBits != 0) {
             dataset.keyChanges.publish(notifyClass, event, args.bytes(arg), database.number());
         }
     }
@@ -465,7 +467,7 @@ public final class Call extends Request {
 
     /** Publishes a keyspace event without reporting a change. */
     public void notifyOnly(int arg, NotifyClass notifyClass, String event) {
-        if (settings.notifyBits != 0) {
+        if (settings().notifyBits != 0) {
             dataset.keyChanges.publish(notifyClass, event, args.bytes(arg), database.number());
         }
     }
@@ -477,7 +479,7 @@ public final class Call extends Request {
 
     /** Returns whether {@link #notifyFields} can have an effect, so that callers can skip collecting the fields. */
     public boolean notifiesFields() {
-        return (settings.notifyBits & NotifyClass.SUBKEYS) != 0;
+        return (settings().notifyBits & NotifyClass.SUBKEYS) != 0;
     }
 
     /** Publishes a keyspace event for field arguments of the hash at argument 1. */

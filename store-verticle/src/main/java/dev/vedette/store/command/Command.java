@@ -31,21 +31,50 @@ public final class Command extends CommandSpec<Command> {
 
     /** Call counts and durations of one command. */
     public static final class Stats {
-        public long calls;
-        public long microseconds;
-        public long rejected;
-        public long failed;
-        /** The latency distribution, or null until a call has been tracked. */
-        public @Nullable LatencyHistogram latency;
+        private long calls;
+        private long microseconds;
+        private long rejected;
+        private long failed;
+        private @Nullable LatencyHistogram latency;
 
-        /** Records the duration of one call (latency-tracking). */
-        public void track(long nanos) {
-            LatencyHistogram histogram = latency;
-            if (histogram == null) {
-                histogram = new LatencyHistogram();
-                latency = histogram;
+        /** The counts since the last reset. */
+        public record Totals(long calls, long microseconds, long rejected, long failed) {}
+
+        void called() {
+            calls++;
+        }
+
+        void failed() {
+            failed++;
+        }
+
+        public void rejected() {
+            rejected++;
+        }
+
+        /** As in Redis, the command counts as rejected instead of as a call. */
+        void rejectedWhileBlocked() {
+            calls = Math.max(0, calls - 1);
+            rejected++;
+        }
+
+        void took(long nanos, boolean tracksLatency) {
+            microseconds += nanos / 1000;
+            if (tracksLatency) {
+                if (latency == null) {
+                    latency = new LatencyHistogram();
+                }
+                latency.record(nanos);
             }
-            histogram.record(nanos);
+        }
+
+        public Totals totals() {
+            return new Totals(calls, microseconds, rejected, failed);
+        }
+
+        /** Returns the latency distribution, or null until a call has been tracked. */
+        public @Nullable LatencyHistogram latency() {
+            return latency;
         }
 
         /** Resets the statistics (CONFIG RESETSTAT). */

@@ -173,7 +173,7 @@ final class CommandAdmission {
     private void reject(Session session, @Nullable Command command, String error, boolean routed) {
         String reply = error;
         if (command != null) {
-            command.stats.rejected++;
+            command.stats.rejected();
         }
         if (command != null && command.name().equals("exec")) {
             clients.watches.endTransaction(session);

@@ -85,7 +85,8 @@ public final class CommandChecks {
             return Errors.redirect(dataset.replication.masterHost(), dataset.replication.masterPort());
         }
         outOfMemory = !scripts.isBusy()
-                && (instance.settings.maxMemoryBytes > 0 && !eviction.evictIfNeeded() || headroom.isFull(commandBytes));
+                && (instance.settings().maxMemoryBytes > 0 && !eviction.evictIfNeeded()
+                        || headroom.isFull(commandBytes));
         if (outOfMemory) {
             boolean queues = session.inTransaction()
                     && (!runsInsideMulti(command) || command.name().equals("multi"));
@@ -109,7 +110,7 @@ public final class CommandChecks {
         if (write && lacksReplicas()) {
             return Errors.NOREPLICAS;
         }
-        if (write && dataset.replication.isReplica() && instance.settings.replicaReadOnly) {
+        if (write && dataset.replication.isReplica() && instance.settings().replicaReadOnly) {
             return Errors.READONLY;
         }
         if (write && dataset.appendOnly.writeError != null) {
@@ -181,7 +182,7 @@ public final class CommandChecks {
 
     /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */
     void evictForMaster() {
-        if (instance.settings.maxMemoryBytes > 0 && !dataset.persistence.loading) {
+        if (instance.settings().maxMemoryBytes > 0 && !dataset.persistence.loading) {
             eviction.evictIfNeeded();
         }
     }
@@ -199,7 +200,7 @@ public final class CommandChecks {
     /** Returns the error that currently prevents all writes, or null if writes are allowed. */
     public @Nullable String writeRefusal() {
         if (dataset.replication.isReplica()) {
-            return instance.settings.replicaReadOnly ? Errors.READONLY : aofError();
+            return instance.settings().replicaReadOnly ? Errors.READONLY : aofError();
         }
         String diskError = diskError();
         if (diskError != null) {
@@ -233,7 +234,7 @@ public final class CommandChecks {
 
     /** Returns the MISCONF error if an RDB or AOF failure blocks writes, otherwise null. */
     private @Nullable String diskError() {
-        if (dataset.persistence.isSavingBroken() && instance.settings.stopWritesOnBgsaveError) {
+        if (dataset.persistence.isSavingBroken() && instance.settings().stopWritesOnBgsaveError) {
             return Errors.MISCONF;
         }
         return aofError();
@@ -248,11 +249,11 @@ public final class CommandChecks {
     public boolean isStale() {
         return dataset.replication.isReplica()
                 && dataset.replication.link != LinkState.CONNECTED
-                && !instance.settings.replicaServeStaleData;
+                && !instance.settings().replicaServeStaleData;
     }
 
     private boolean lacksReplicas() {
-        Settings settings = instance.settings;
+        Settings settings = instance.settings();
         return settings.minReplicasToWrite > 0
                 && settings.minReplicasMaxLagMillis > 0
                 && !dataset.replication.isReplica()

@@ -8,6 +8,7 @@ import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.CommandLog;
 import dev.vedette.store.state.stats.CommandLogs;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.HotKeys;
 import dev.vedette.store.state.stats.LatencyMonitor;
 import dev.vedette.store.state.stats.ServerStats;
@@ -54,14 +55,13 @@ public final class CommandRecorder {
 
     /** Called after the handler returns, even if it blocked the client. */
     void ran(Session session, Command command, Args args, long nanos) {
-        command.stats.calls++;
-        stats.commandsProcessed++;
+        command.stats.called();
+        stats.increment(Counter.COMMANDS_PROCESSED);
         (session.caller == null ? session : session.caller).traffic.commands++;
         if (!monitors.isEmpty() && !command.has(CommandFlag.ADMIN) && !command.has(CommandFlag.SKIP_MONITOR)) {
             feedMonitors(session, command, args);
         }
         if (session.waiting == null) {
-            command.stats.microseconds += nanos / 1000;
             recordDuration(session, command, args, nanos);
         }
     }
@@ -69,10 +69,10 @@ public final class CommandRecorder {
     /** Records the cost of a command that a client sent, including any commands nested in it. */
     void answered(Session session, Command command, Args args, long nanos, long requestBytes) {
         long replyBytes = session.replies().lastReplyEnd() - session.replies().lastReplyStart();
-        stats.commandNanos += nanos;
+        stats.add(Counter.COMMAND_NANOS, nanos);
         log(commandLogs.largeRequests(), session, command, args, requestBytes);
         log(commandLogs.largeReplies(), session, command, args, replyBytes);
-        HotKeys hotKeys = stats.hotKeys;
+        HotKeys hotKeys = stats.hotKeys();
         if (hotKeys != null) {
             hotKeys.count(nanos, requestBytes + replyBytes);
             attribute(hotKeys, command, args, nanos, requestBytes + replyBytes);
@@ -81,7 +81,7 @@ public final class CommandRecorder {
 
     /** Records the cost of a command inside EXEC, which has no keys of its own. */
     void answeredInTransaction(Command command, Args args, long nanos, long replyBytes) {
-        HotKeys hotKeys = stats.hotKeys;
+        HotKeys hotKeys = stats.hotKeys();
         if (hotKeys != null) {
             attribute(hotKeys, command, args, nanos, args.encodedLength() + replyBytes);
         }
@@ -98,7 +98,6 @@ public final class CommandRecorder {
 
     /** Called when a blocked command completes. {@code nanos} excludes the time spent blocked. */
     void served(Session session, Command command, Args args, long nanos, long errorsBefore) {
-        command.stats.microseconds += nanos / 1000;
         if (session.replies().errors() != errorsBefore) {
             failed(session, command);
         }
@@ -107,7 +106,7 @@ public final class CommandRecorder {
 
     /** Counts the error that the command has just replied with. */
     void failed(Session session, Command command) {
-        command.stats.failed++;
+        command.stats.failed();
         if (!session.replies().isLastErrorCounted()) {
             stats.countError(session.replies().lastError());
         }
@@ -120,11 +119,9 @@ public final class CommandRecorder {
     }
 
     private void recordDuration(Session session, Command command, Args args, long nanos) {
-        if (instance.settings.latencyTracking) {
-            command.stats.track(nanos);
-        }
+        command.stats.took(nanos, instance.settings().latencyTracking);
         log(commandLogs.slow(), session, command, args, nanos / 1000);
-        long threshold = instance.settings.latencyThresholdMillis;
+        long threshold = instance.settings().latencyThresholdMillis;
         if (threshold > 0 && nanos >= TimeUnit.MILLISECONDS.toNanos(threshold)) {
             String event = command.has(CommandFlag.FAST) ? "fast-command" : "command";
             latency.add(event, TimeUnit.NANOSECONDS.toMillis(nanos), instance.clock.tick());

@@ -114,7 +114,7 @@ public final class CommandRunner {
                 session.kind == Session.Kind.MASTER ? null : accessControl.refusal(session, command, args, true);
         if (refusal != null) {
             recorder.replyError(session, refusal);
-            command.stats.rejected++;
+            command.stats.rejected();
             errorsCounted++;
             return;
         }
@@ -280,24 +280,24 @@ public final class CommandRunner {
 
     private void setExpiryMode(Session session, Command command) {
         ExpiryMode mode = ExpiryMode.DELETE;
-        if (session.kind == Session.Kind.MASTER || instance.settings.accessesExpired) {
+        if (session.kind == Session.Kind.MASTER || instance.settings().accessesExpired) {
             mode = ExpiryMode.IGNORE;
         } else if (dataset.replication.isReplica()
-                && (instance.settings.replicaReadOnly || !command.has(CommandFlag.WRITE))) {
+                && (instance.settings().replicaReadOnly || !command.has(CommandFlag.WRITE))) {
             mode = ExpiryMode.HIDE;
         } else if (clients.pauses.isActive()) {
             // The data must not change while clients are paused, so expired keys are hidden but not deleted.
             mode = ExpiryMode.HIDE;
-        } else if (instance.settings.importMode && !dataset.replication.isReplica()) {
+        } else if (instance.settings().importMode && !dataset.replication.isReplica()) {
             mode = importExpiryMode(session.caller == null ? session : session.caller, command);
-        } else if (!instance.settings.lazyExpiresInNestedScans
+        } else if (!instance.settings().lazyExpiresInNestedScans
                 && depth > suspendedDepth + 1
                 && command.has(CommandFlag.TOUCHES_ARBITRARY_KEYS)) {
             // Deletions would add keys of other slots to the propagated transaction.
             mode = ExpiryMode.HIDE;
         }
         dataset.keyspace.setExpiryMode(mode);
-        dataset.keyspace.setCountingUses(!instance.settings.lrm
+        dataset.keyspace.setCountingUses(!instance.settings().lrm
                 && (!session.options.noTouch || command.name().equals("touch")));
     }
 

@@ -77,7 +77,7 @@ public final class Dispatcher {
     }
 
     private Call newCall(Session session) {
-        return new Call(instance.settings, dataset, clients.keyWaits, memory.headroom, stats, commands, this, session);
+        return new Call(instance, dataset, clients.keyWaits, memory.headroom, stats, commands, this, session);
     }
 
     public CommandRunner runner() {
@@ -230,7 +230,7 @@ public final class Dispatcher {
     }
 
     private void awaitCommit(Session session, long anyFlags) {
-        if (instance.settings.relaxedReads && !CommandChecks.mayReplicate(anyFlags)) {
+        if (instance.settings().relaxedReads && !CommandChecks.mayReplicate(anyFlags)) {
             clients.commits.awaitChanges(session, dataset.changes.offset());
         } else {
             clients.commits.await(session);

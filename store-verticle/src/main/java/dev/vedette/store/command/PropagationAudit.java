@@ -5,6 +5,7 @@ import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.KeyPositions;
 import dev.vedette.keyspace.ContentDigest;
 import dev.vedette.keyspace.Entries;
+import dev.vedette.store.state.stats.Counter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -60,7 +61,7 @@ final class PropagationAudit {
     }
 
     private long expirations() {
-        return call.stats().expiredKeys + call.stats().expiredFields;
+        return call.stats().get(Counter.EXPIRED_KEYS) + call.stats().get(Counter.EXPIRED_FIELDS);
     }
 
     private @Nullable Object entry(int arg) {

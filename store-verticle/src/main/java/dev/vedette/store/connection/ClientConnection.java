@@ -5,6 +5,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.feed.ParsedRead;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
+import dev.vedette.store.state.stats.Counter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandler;
@@ -177,10 +178,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
      * pending output.
      */
     void beforeWrite(long bytes) {
-        clients.stats.totalWritesProcessed++;
+        clients.stats.increment(Counter.TOTAL_WRITES_PROCESSED);
         boolean toLoop = clients.ioThreads().wrote(activity, bytes);
         if (!(output.path() instanceof DirectPath home)) {
-            clients.stats.ioThreadedWrites++;
+            clients.stats.increment(Counter.IO_THREADED_WRITES);
             if (!clients.ioThreads().wantsSockets()) {
                 recall();
             }

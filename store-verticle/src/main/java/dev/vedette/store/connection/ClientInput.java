@@ -5,6 +5,7 @@ import dev.vedette.store.command.feed.Lookahead;
 import dev.vedette.store.command.feed.ParsedRead;
 import dev.vedette.store.command.feed.RequestParser;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.wire.resp.RespEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -68,7 +69,7 @@ final class ClientInput {
 
         @Override
         public long bulkBytesMax() {
-            return clients.instance.settings.protoMaxBulkLen;
+            return clients.instance.settings().protoMaxBulkLen;
         }
 
         @Override
@@ -105,7 +106,7 @@ final class ClientInput {
         if (!admits(length)) {
             return;
         }
-        clients.stats.ioThreadedReads++;
+        clients.stats.increment(Counter.IO_THREADED_READS);
         if (inputLength == 0 && !isHeldUp()) {
             run(read.array(), read.from(), read.end(), read);
         } else {
@@ -122,13 +123,13 @@ final class ClientInput {
         if (ended || client.closing) {
             return false;
         }
-        clients.stats.netInputBytes += length;
+        clients.stats.add(Counter.NET_INPUT_BYTES, length);
         client.traffic.receivedBytes += length;
-        clients.stats.totalReadsProcessed++;
+        clients.stats.increment(Counter.TOTAL_READS_PROCESSED);
         long total = (long) inputLength + nestedInput.length + length;
-        if (total + parser.heldBytes() > clients.instance.settings.queryBufferLimitBytes
+        if (total + parser.heldBytes() > clients.instance.settings().queryBufferLimitBytes
                 || total > Integer.MAX_VALUE - 16) {
-            clients.stats.inputLimitDisconnections++;
+            clients.stats.increment(Counter.INPUT_LIMIT_DISCONNECTIONS);
             clients.log(
                     Level.WARNING,
                     "Closing client that reached max query buffer length: id=" + client.id() + " addr="

@@ -75,7 +75,7 @@ final class ClientLimit {
                         + (own + RESERVED + 1) + ".";
             }
             instance.config.assign("maxclients", Long.toString(most));
-            instance.settings.maxClients = (int) most;
+            instance.reloadSettings();
             instance.log.log(
                     Level.WARNING,
                     "Reduced maxclients to " + most + " because the open file limit is " + descriptors

@@ -4,6 +4,7 @@ import dev.vedette.store.state.gate.HeldReplies;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.SessionTransport;
+import dev.vedette.store.state.stats.Counter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
@@ -212,7 +213,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
 
     private void submit(Replies replies, int length) {
         takenBytes = 0;
-        clients.stats.netOutputBytes += length;
+        clients.stats.add(Counter.NET_OUTPUT_BYTES, length);
         connection.beforeWrite(replies.lent().isEmpty() ? length : replies.heldBytes());
         if (length > UNCOUNTED_BYTES) {
             checkOutputLimits(pendingBytes() + length - UNCOUNTED_BYTES);
@@ -255,7 +256,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
                 || !relay.share(message, replies.protocol() == 3)) {
             return false;
         }
-        clients.stats.netOutputBytes += message.length;
+        clients.stats.add(Counter.NET_OUTPUT_BYTES, message.length);
         sharedMessages = true;
         wrote = true;
         return true;
@@ -267,7 +268,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         for (Replies.Lent part : lent) {
             held.add(Unpooled.wrappedBuffer(array, from, part.at() - from));
             held.add(Unpooled.wrappedBuffer(part.array(), part.offset(), part.count()));
-            clients.stats.netOutputBytes += part.count();
+            clients.stats.add(Counter.NET_OUTPUT_BYTES, part.count());
             from = part.at();
         }
         held.add(Unpooled.wrappedBuffer(array, from, length - from));
@@ -275,7 +276,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
 
     @Override
     public void take(byte[] array, int length, List<Replies.Lent> lent) {
-        clients.stats.netOutputBytes += length;
+        clients.stats.add(Counter.NET_OUTPUT_BYTES, length);
         takenBytes += length;
         addPieces(array, length, lent);
     }

@@ -14,6 +14,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryState;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.tls.Encryption;
 import io.netty.channel.Channel;
@@ -185,7 +186,7 @@ final class Clients {
         ClientLimit.counted(registry.count());
         byte[] refusal = refusal(socket, unixSocket);
         if (refusal.length > 0) {
-            stats.rejectedConnections++;
+            stats.increment(Counter.REJECTED_CONNECTIONS);
             if (encryption != null) {
                 socket.close(); // sending the error would require a TLS handshake
                 return;
@@ -201,7 +202,7 @@ final class Clients {
         session.unixSocket = unixSocket;
         users.resetToDefaultUser(session);
         registry.add(session);
-        stats.connectionsReceived++;
+        stats.increment(Counter.CONNECTIONS_RECEIVED);
         channel.pipeline().addFirst("resp", connection);
         socket.shutdownHandler(elsewhere -> {}); // keep the client when its listening socket closes
         log(Level.DEBUG, "Accepted " + remote);
@@ -228,7 +229,7 @@ final class Clients {
     }
 
     private byte[] refusal(NetSocket socket, boolean unixSocket) {
-        if (registry.count() >= instance.settings.maxClients) {
+        if (registry.count() >= instance.settings().maxClients) {
             return TOO_MANY;
         }
         if (!unixSocket
@@ -263,7 +264,7 @@ final class Clients {
     }
 
     private void flushAll() {
-        stats.iterations++;
+        stats.increment(Counter.ITERATIONS);
         List<ClientOutput> now = toFlush;
         toFlush = flushing;
         flushing = now;
@@ -282,7 +283,7 @@ final class Clients {
     void everySecond() {
         writeBuffers.freeUnused();
         long now = instance.clock.nowMillis();
-        long timeoutMillis = instance.settings.timeoutSeconds * 1000L;
+        long timeoutMillis = instance.settings().timeoutSeconds * 1000L;
         for (Session session : new ArrayList<>(registry.all())) {
             if (!(session.connection() instanceof ClientConnection connection)
                     || connection.isHandedOver()

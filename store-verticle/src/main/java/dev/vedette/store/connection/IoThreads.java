@@ -100,7 +100,7 @@ final class IoThreads {
     /** Moves a socket with no unsent output to the loop that has the fewest sockets. */
     void lend(ClientConnection connection, DirectPath home) {
         if (group != null || start()) {
-            stats.ioThreadsActive = true;
+            stats.noteIoThreads(true);
             Collections.min(links, Comparator.comparingInt(LoopLink::sockets)).lend(connection, home);
         }
     }
@@ -140,7 +140,7 @@ final class IoThreads {
         if (!policy.usesLoops()) {
             links.forEach(link -> link.recall(RECALLS_MAX));
         }
-        stats.ioThreadsActive = hasSockets();
+        stats.noteIoThreads(hasSockets());
     }
 
     boolean hasSockets() {

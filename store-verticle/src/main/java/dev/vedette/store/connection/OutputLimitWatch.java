@@ -4,6 +4,7 @@ import dev.vedette.store.config.OutputLimit;
 import dev.vedette.store.config.OutputLimits;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import java.lang.System.Logger.Level;
 
@@ -59,14 +60,14 @@ final class OutputLimitWatch {
                 Level.WARNING,
                 "Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
                         + " scheduled to be closed ASAP for overcoming of output buffer limits.");
-        stats.outputLimitDisconnections++;
+        stats.increment(Counter.OUTPUT_LIMIT_DISCONNECTIONS);
     }
 
     private OutputLimit limitOf(Session client) {
         if (!client.authenticated && client.account != null && client.account.requiresLogin()) {
             return UNAUTHENTICATED;
         }
-        OutputLimits limits = instance.settings.outputLimits;
+        OutputLimits limits = instance.settings().outputLimits;
         return client.isSubscribed() ? limits.pubsub() : limits.normal();
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.state.stats.Counter;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class LazyFreeTest {
     }
 
     private long counted() {
-        return server.store.stats.lazyFreedObjects;
+        return server.store.stats.get(Counter.LAZY_FREED_OBJECTS);
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.sun.management.ThreadMXBean;
 import dev.vedette.commands.Args;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.state.instance.Settings.Switch;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.wire.resp.RespEncoder;
 import java.lang.management.ManagementFactory;
@@ -66,7 +67,7 @@ class NoGarbageTest {
             })
     void runningItAgainAllocatesNothing(String text) {
         MemoryServer server = new MemoryServer();
-        server.store.instance.settings.auditsPropagation = false;
+        server.store.instance.setSwitch(Switch.AUDIT_PROPAGATION, false);
         MemoryClient client = server.client();
         client.command("MSET", "text", "value", "number", "1");
         client.command("SETBIT", "bits", "100", "1");

@@ -22,14 +22,14 @@ class ClientLimitTest {
     void lowersMaxclientsToWhatTheSystemAllows() {
         assertNull(new ClientLimit(server.store.instance, 256, 60).apply());
         assertEquals(164, server.store.instance.config.getInt("maxclients"));
-        assertEquals(164, server.store.instance.settings.maxClients);
+        assertEquals(164, server.store.instance.settings().maxClients);
         assertEquals(new Reply.Simple("OK"), set("100"));
         assertEquals(
                 new Reply.Error(
                         "ERR CONFIG SET failed (possibly related to argument 'maxclients') - The operating system"
                                 + " is not able to handle the specified number of clients, try with 164"),
                 set("165"));
-        assertEquals(100, server.store.instance.settings.maxClients);
+        assertEquals(100, server.store.instance.settings().maxClients);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.commands.Errors;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.buffer.Buffer;
@@ -24,7 +25,7 @@ class SketchLimitsTest {
     private void applyOnReplica(byte[] changes) {
         replica.run("REPLICAOF 127.0.0.1 7000");
         replica.server.store.master.apply(Buffer.buffer(changes));
-        assertEquals(0, replica.server.store.stats.unexpectedErrorReplies);
+        assertEquals(0, replica.server.store.stats.get(Counter.UNEXPECTED_ERROR_REPLIES));
     }
 
     @ParameterizedTest

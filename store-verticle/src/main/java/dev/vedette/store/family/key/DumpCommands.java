@@ -23,6 +23,7 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.EntryPayloads;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.type.ValueBuilder;
 import dev.vedette.store.type.hash.HashValue;
 import dev.vedette.wire.rdb.DumpPayload;
@@ -195,7 +196,7 @@ public final class DumpCommands {
         boolean replaces = options.replace && call.db().remove(args.array(1), args.offset(1), args.length(1));
         long expireAt = ttl == 0 ? -1 : options.absolute ? ttl : ttl + call.nowMillis();
         if (ttl != 0 && call.isDue(expireAt)) {
-            call.stats().expiredKeys++;
+            call.stats().increment(Counter.EXPIRED_KEYS);
             if (replaces) {
                 call.modified(1, NotifyClass.GENERIC, "del");
                 call.propagation().begin(2);

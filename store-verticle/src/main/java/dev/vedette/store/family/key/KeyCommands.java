@@ -27,6 +27,7 @@ import dev.vedette.keyspace.Value;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.type.DataTypes;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -167,7 +168,7 @@ public final class KeyCommands {
             }
         }
         if (lazily) {
-            call.stats().lazyFreedObjects += call.keyspace().largeValuesRemoved() - largeBefore;
+            call.stats().add(Counter.LAZY_FREED_OBJECTS, call.keyspace().largeValuesRemoved() - largeBefore);
         }
         call.out().integer(removed);
     }
@@ -177,7 +178,7 @@ public final class KeyCommands {
         for (int i = 1; i < call.argc(); i++) {
             call.prefetchKeys(i, 1);
             if (call.hasDeferrableFields(i)) {
-                call.stats().keyspaceHits++;
+                call.stats().increment(Counter.KEYSPACE_HITS);
                 present++;
             } else if (call.lookupNoTouch(i) != null) {
                 present++;

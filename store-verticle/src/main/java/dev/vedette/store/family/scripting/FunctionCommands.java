@@ -24,6 +24,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.gate.ReplyGate.Verdict;
 import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
 import dev.vedette.wire.rdb.DumpPayload;
@@ -289,7 +290,7 @@ public final class FunctionCommands {
     private static void countLazyFree(Call call, int functions) {
         boolean async = call.argc() == 3 ? call.args().is(2, "async") : call.settings().lazyfreeLazyUserFlush;
         if (async && functions > Keyspace.LAZY_FREE_THRESHOLD) {
-            call.stats().lazyFreedObjects += functions + 1;
+            call.stats().add(Counter.LAZY_FREED_OBJECTS, functions + 1);
         }
     }
 

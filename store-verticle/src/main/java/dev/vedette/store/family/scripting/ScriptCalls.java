@@ -65,7 +65,7 @@ final class ScriptCalls {
         if (refusal != null) {
             stats.countError(refusal);
             if (command != null) {
-                command.stats.rejected++;
+                command.stats.rejected();
             }
             LuaReplies.pushError(thread, refusal);
             return true;

@@ -15,6 +15,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.resp.RedisVersion;
 import java.lang.System.Logger.Level;
@@ -104,9 +105,9 @@ public final class Scripting implements Scripts {
 
     @Override
     public void whenReady(Runnable task) {
-        if (!isReady() && instance.settings.busyReplyThresholdMillis > 0) {
+        if (!isReady() && instance.settings().busyReplyThresholdMillis > 0) {
             // Other clients' commands may overtake the waiting script only until they would have received BUSY.
-            instance.clock.after(instance.settings.busyReplyThresholdMillis, sandboxes()::createNow);
+            instance.clock.after(instance.settings().busyReplyThresholdMillis, sandboxes()::createNow);
         }
         sandboxes().whenReady(task);
     }
@@ -384,7 +385,7 @@ public final class Scripting implements Scripts {
         Script oldest = Objects.requireNonNull(scripts.remove(evictable.removeFirst()));
         sandboxes().forScripts().release(oldest.key());
         scriptBytes -= SCRIPT_BYTES + oldest.source().length();
-        stats.evictedScripts++;
+        stats.increment(Counter.EVICTED_SCRIPTS);
     }
 
     /** Compiles an EVAL script for {@link Sandbox#ref}. Returns the error reply, or null on success. */
@@ -439,7 +440,7 @@ public final class Scripting implements Scripts {
                 keys,
                 isEval,
                 readOnly || script.has(ScriptFlag.NO_WRITES),
-                instance.settings.busyReplyThresholdMillis,
+                instance.settings().busyReplyThresholdMillis,
                 call.nowMillis(),
                 this::serveOthers);
         dispatcher = call.dispatcher();

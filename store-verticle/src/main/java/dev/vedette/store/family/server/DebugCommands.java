@@ -25,6 +25,7 @@ import dev.vedette.store.replication.role.ReplicationOutbox;
 import dev.vedette.store.state.client.Watches;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.instance.Settings.Switch;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.type.DataTypes;
 import dev.vedette.store.type.list.ListValue;
@@ -156,9 +157,9 @@ public final class DebugCommands {
         sub("quicklist-packed-threshold", 3, 3, call -> call.out().ok());
         sub("replicate", 3, any, DebugCommands::replicate);
         sub("replybuffer", 4, 4, call -> call.out().ok());
-        sub("set-active-expire", 3, 3, DebugCommands::setActiveExpire);
+        sub("set-active-expire", 3, 3, this::setActiveExpire);
         sub("set-allow-access-expired", 3, 3, call -> {
-            call.settings().accessesExpired = !call.args().is(2, "0");
+            instance.setSwitch(Switch.ACCESS_EXPIRED, !call.args().is(2, "0"));
             call.out().ok();
         });
         sub("internal_secret", 2, 2, this::clusterFingerprint);
@@ -408,8 +409,8 @@ public final class DebugCommands {
         call.out().ok();
     }
 
-    private static void setActiveExpire(Call call) {
-        call.settings().activeExpire = !call.args().is(2, "0");
+    private void setActiveExpire(Call call) {
+        instance.setSwitch(Switch.ACTIVE_EXPIRE, !call.args().is(2, "0"));
         call.out().ok();
     }
 

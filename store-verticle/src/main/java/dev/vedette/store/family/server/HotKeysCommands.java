@@ -87,7 +87,7 @@ public final class HotKeysCommands {
     }
 
     private void start(Call call) {
-        if (stats.hotKeys != null) {
+        if (stats.hotKeys() != null) {
             call.fail("ERR hotkey tracking session already in progress");
             return;
         }
@@ -124,7 +124,7 @@ public final class HotKeysCommands {
         }
         if (!call.failed()) {
             HotKeys keys = new HotKeys(time, bytes, (int) ratio);
-            stats.hotKeys = keys;
+            stats.attributeTo(keys);
             run = new Run(keys, (int) count, now(), null);
             deadline = seconds == 0 ? null : clock.after(seconds * 1000, this::endRun);
             call.out().ok();
@@ -145,7 +145,7 @@ public final class HotKeysCommands {
     }
 
     private void stop(Call call) {
-        if (stats.hotKeys == null) {
+        if (stats.hotKeys() == null) {
             call.out().nil();
             return;
         }
@@ -157,14 +157,14 @@ public final class HotKeysCommands {
     }
 
     private void endRun() {
-        stats.hotKeys = null;
+        stats.attributeTo(null);
         if (run != null) {
             run = new Run(run.keys, run.count, run.start, now());
         }
     }
 
     private void reset(Call call) {
-        if (stats.hotKeys != null) {
+        if (stats.hotKeys() != null) {
             call.fail("ERR hotkey tracking session in progress, stop tracking first");
         } else {
             run = null;

@@ -30,6 +30,7 @@ import dev.vedette.store.state.memory.MemoryUse;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.CommandLog;
 import dev.vedette.store.state.stats.CommandLogs;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.resp.RedisVersion;
 import java.util.List;
@@ -127,6 +128,10 @@ final class InfoReport {
         out.append(name).append(':').append(value).append("\r\n");
     }
 
+    private void field(String name, Counter counter) {
+        field(name, stats.get(counter));
+    }
+
     private void field(String name, boolean value) {
         field(name, value ? 1 : 0);
     }
@@ -177,7 +182,7 @@ final class InfoReport {
         field("lru_clock", instance.clock.nowMillis() / 1000 & 0xffffff);
         field("executable", facts.executable());
         field("config_file", config.file() == null ? "" : config.file().toString());
-        field("io_threads_active", stats.ioThreadsActive ? 1 : 0);
+        field("io_threads_active", stats.ioThreadsActive());
         if (!config.getString("availability-zone").isEmpty()) {
             field("availability_zone", config.getString("availability-zone"));
         }
@@ -270,8 +275,8 @@ final class InfoReport {
         zeros("allocator_muzzy");
         bytes("total_system_memory", MemoryUse.systemBytes());
         scripts();
-        bytes("maxmemory", instance.settings.maxMemoryBytes);
-        field("maxmemory_policy", instance.settings.maxMemoryPolicy);
+        bytes("maxmemory", instance.settings().maxMemoryBytes);
+        field("maxmemory_policy", instance.settings().maxMemoryPolicy);
         field("allocator_frag_ratio", ReadableNumbers.fixed(metrics.gapRatio(), 2));
         field("allocator_frag_bytes", metrics.gaps());
         field("allocator_rss_ratio", ReadableNumbers.fixed(metrics.heldRatio(), 2));
@@ -291,7 +296,7 @@ final class InfoReport {
         zeros("mem_overhead_db_hashtable_rehashing");
         // The GC frees deleted values, so no lazy free is ever pending.
         zeros("active_defrag_running", "lazyfree_pending_objects");
-        field("lazyfreed_objects", stats.lazyFreedObjects);
+        field("lazyfreed_objects", Counter.LAZY_FREED_OBJECTS);
         field("maxmemory_effective", memory.limitBytes());
         long processLimit = memory.bounds().machineBytes();
         field("process_memory_limit", processLimit == Long.MAX_VALUE ? 0 : processLimit);
@@ -411,18 +416,22 @@ final class InfoReport {
 
     private void stats() {
         ReplicationState replication = dataset.replication;
-        field("total_connections_received", stats.connectionsReceived);
-        field("total_commands_processed", stats.commandsProcessed);
+        field("total_connections_received", Counter.CONNECTIONS_RECEIVED);
+        field("total_commands_processed", Counter.COMMANDS_PROCESSED);
         field("instantaneous_ops_per_sec", stats.commandRate.perSecond());
-        field("total_net_input_bytes", stats.netInputBytes + stats.netReplicationInputBytes);
-        field("total_net_output_bytes", stats.netOutputBytes + stats.netReplicationOutputBytes);
-        field("total_net_repl_input_bytes", stats.netReplicationInputBytes);
-        field("total_net_repl_output_bytes", stats.netReplicationOutputBytes);
+        field(
+                "total_net_input_bytes",
+                stats.get(Counter.NET_INPUT_BYTES) + stats.get(Counter.NET_REPLICATION_INPUT_BYTES));
+        field(
+                "total_net_output_bytes",
+                stats.get(Counter.NET_OUTPUT_BYTES) + stats.get(Counter.NET_REPLICATION_OUTPUT_BYTES));
+        field("total_net_repl_input_bytes", Counter.NET_REPLICATION_INPUT_BYTES);
+        field("total_net_repl_output_bytes", Counter.NET_REPLICATION_OUTPUT_BYTES);
         field("instantaneous_input_kbps", kilobytes(stats.inputRate.perSecond()));
         field("instantaneous_output_kbps", kilobytes(stats.outputRate.perSecond()));
         field("instantaneous_input_repl_kbps", kilobytes(stats.replicationInputRate.perSecond()));
         field("instantaneous_output_repl_kbps", kilobytes(stats.replicationOutputRate.perSecond()));
-        field("rejected_connections", stats.rejectedConnections);
+        field("rejected_connections", Counter.REJECTED_CONNECTIONS);
         SyncCounts counts = replication.counts();
         field("sync_full", counts.full());
         field("sync_partial_ok", counts.partialOk());
@@ -430,20 +439,20 @@ final class InfoReport {
         if (dataset.replication.isReplica()) {
             linkHistory(dataset.replication.linkHistory);
         }
-        field("expired_subkeys", stats.expiredFields);
-        field("expired_subkeys_active", stats.activelyExpiredFields);
-        field("expired_keys", stats.expiredKeys);
-        field("expired_keys_active", stats.activelyExpiredKeys);
+        field("expired_subkeys", Counter.EXPIRED_FIELDS);
+        field("expired_subkeys_active", Counter.ACTIVELY_EXPIRED_FIELDS);
+        field("expired_keys", Counter.EXPIRED_KEYS);
+        field("expired_keys_active", Counter.ACTIVELY_EXPIRED_KEYS);
         field("expired_stale_perc", "0.00");
-        field("expired_time_cap_reached_count", stats.expiredTimeCapReached);
-        field("expire_cycle_cpu_milliseconds", stats.expireCycleNanos / 1_000_000);
-        field("evicted_keys", stats.evictedKeys);
-        field("evicted_clients", stats.evictedClients);
-        field("evicted_scripts", stats.evictedScripts);
-        field("total_eviction_exceeded_time", stats.evictionExceededMillis);
+        field("expired_time_cap_reached_count", Counter.EXPIRED_TIME_CAP_REACHED);
+        field("expire_cycle_cpu_milliseconds", stats.get(Counter.EXPIRE_CYCLE_NANOS) / 1_000_000);
+        field("evicted_keys", Counter.EVICTED_KEYS);
+        field("evicted_clients", Counter.EVICTED_CLIENTS);
+        field("evicted_scripts", Counter.EVICTED_SCRIPTS);
+        field("total_eviction_exceeded_time", Counter.EVICTION_EXCEEDED_MILLIS);
         field("current_eviction_exceeded_time", stats.currentEvictionExceededMillis(instance.clock.nowMillis()));
-        field("keyspace_hits", stats.keyspaceHits);
-        field("keyspace_misses", stats.keyspaceMisses);
+        field("keyspace_hits", Counter.KEYSPACE_HITS);
+        field("keyspace_misses", Counter.KEYSPACE_MISSES);
         field("pubsub_channels", clients.pubSub.all(PubSub.Kind.CHANNEL).size());
         field("pubsub_patterns", clients.pubSub.all(PubSub.Kind.PATTERN).size());
         field("pubsubshard_channels", clients.pubSub.all(PubSub.Kind.SHARD).size());
@@ -461,16 +470,16 @@ final class InfoReport {
         field("tracking_total_keys", clients.tracking.keys());
         field("tracking_total_items", clients.tracking.items());
         field("tracking_total_prefixes", clients.tracking.prefixes());
-        field("unexpected_error_replies", stats.unexpectedErrorReplies);
-        field("total_error_replies", stats.totalErrorReplies);
+        field("unexpected_error_replies", Counter.UNEXPECTED_ERROR_REPLIES);
+        field("total_error_replies", Counter.TOTAL_ERROR_REPLIES);
         clients.registry.denials.report((name, count) -> field(name, count.longValue()));
-        field("dump_payload_sanitizations", stats.dumpPayloadSanitizations);
-        field("total_reads_processed", stats.totalReadsProcessed);
-        field("total_writes_processed", stats.totalWritesProcessed);
-        field("io_threaded_reads_processed", stats.ioThreadedReads);
-        field("io_threaded_writes_processed", stats.ioThreadedWrites);
-        field("client_query_buffer_limit_disconnections", stats.inputLimitDisconnections);
-        field("client_output_buffer_limit_disconnections", stats.outputLimitDisconnections);
+        zeros("dump_payload_sanitizations");
+        field("total_reads_processed", Counter.TOTAL_READS_PROCESSED);
+        field("total_writes_processed", Counter.TOTAL_WRITES_PROCESSED);
+        field("io_threaded_reads_processed", Counter.IO_THREADED_READS);
+        field("io_threaded_writes_processed", Counter.IO_THREADED_WRITES);
+        field("client_query_buffer_limit_disconnections", Counter.INPUT_LIMIT_DISCONNECTIONS);
+        field("client_output_buffer_limit_disconnections", Counter.OUTPUT_LIMIT_DISCONNECTIONS);
         zeros("reply_buffer_shrinks", "reply_buffer_expands");
         eventLoop();
         field("slowlog_length", commandLogs.slow().size());
@@ -483,9 +492,9 @@ final class InfoReport {
     /** Only commands are timed, so both durations exclude the time spent on sockets and periodic work. */
     private void eventLoop() {
         long perSecond = stats.iterationRate.perSecond();
-        field("eventloop_cycles", stats.iterations);
-        field("eventloop_duration_sum", stats.commandNanos / 1000);
-        field("eventloop_duration_cmd_sum", stats.commandNanos / 1000);
+        field("eventloop_cycles", Counter.ITERATIONS);
+        field("eventloop_duration_sum", stats.get(Counter.COMMAND_NANOS) / 1000);
+        field("eventloop_duration_cmd_sum", stats.get(Counter.COMMAND_NANOS) / 1000);
         field("instantaneous_eventloop_cycles_per_sec", perSecond);
         field("instantaneous_eventloop_duration_usec", stats.commandMicrosRate.perSecond() / Math.max(1, perSecond));
     }
@@ -563,7 +572,7 @@ final class InfoReport {
         }
         // Every Sentinel implementation skips a replica with priority 0.
         field("slave_priority", state.rejectedCommand == null ? instance.config.getLong("replica-priority") : 0);
-        field("slave_read_only", instance.settings.replicaReadOnly);
+        field("slave_read_only", instance.settings().replicaReadOnly);
         field("replica_announced", instance.config.getBool("replica-announced"));
         if (state.rejectedCommand != null) {
             field("replica_apply_failed", true);
@@ -574,8 +583,8 @@ final class InfoReport {
     private void replicas(ReplicationState state) {
         long now = instance.clock.nowMillis();
         field("connected_slaves", state.replicas().size());
-        if (instance.settings.minReplicasToWrite > 0 && instance.settings.minReplicasMaxLagMillis > 0) {
-            field("min_slaves_good_slaves", state.goodReplicas(now, instance.settings.minReplicasMaxLagMillis));
+        if (instance.settings().minReplicasToWrite > 0 && instance.settings().minReplicasMaxLagMillis > 0) {
+            field("min_slaves_good_slaves", state.goodReplicas(now, instance.settings().minReplicasMaxLagMillis));
         }
         int number = 0;
         for (ReplicaProgress replica : state.replicas().values()) {
@@ -624,15 +633,16 @@ final class InfoReport {
 
     private void commandStats() {
         for (Command command : commands.declared()) {
-            Command.Stats stats = command.stats;
-            if (stats.calls != 0 || stats.failed != 0 || stats.rejected != 0) {
+            Command.Stats.Totals stats = command.stats.totals();
+            if (stats.calls() != 0 || stats.failed() != 0 || stats.rejected() != 0) {
                 out.append("cmdstat_").append(safe(command.fullName()));
-                out.append(":calls=").append(stats.calls);
-                out.append(",usec=").append(stats.microseconds);
+                out.append(":calls=").append(stats.calls());
+                out.append(",usec=").append(stats.microseconds());
                 out.append(",usec_per_call=");
-                out.append(ReadableNumbers.fixed(stats.calls == 0 ? 0 : (double) stats.microseconds / stats.calls, 2));
-                out.append(",rejected_calls=").append(stats.rejected);
-                out.append(",failed_calls=").append(stats.failed);
+                out.append(ReadableNumbers.fixed(
+                        stats.calls() == 0 ? 0 : (double) stats.microseconds() / stats.calls(), 2));
+                out.append(",rejected_calls=").append(stats.rejected());
+                out.append(",failed_calls=").append(stats.failed());
                 out.append("\r\n");
             }
         }
@@ -647,12 +657,12 @@ final class InfoReport {
     }
 
     private void latencyStats() {
-        if (!instance.settings.latencyTracking) {
+        if (!instance.settings().latencyTracking) {
             return;
         }
         List<Double> percentiles = instance.config.latencyPercentiles();
         for (Command command : commands.declared()) {
-            LatencyHistogram histogram = command.stats.latency;
+            LatencyHistogram histogram = command.stats.latency();
             if (histogram != null) {
                 out.append("latency_percentiles_usec_").append(safe(command.fullName()));
                 char separator = ':';

@@ -10,7 +10,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.command.LatencyHistogram;
-import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.stats.LatencyMonitor;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +26,11 @@ public final class LatencyCommands {
     private static final String ALL_SUCCEEDED = "response_policy:all_succeeded";
     private static final String SPECIAL = "response_policy:special";
 
-    private final Settings settings;
+    private final Instance instance;
     private final LatencyMonitor latency;
 
-    public LatencyCommands(Settings settings, LatencyMonitor latency) {
-        this.settings = settings;
+    public LatencyCommands(Instance instance, LatencyMonitor latency) {
+        this.instance = instance;
         this.latency = latency;
     }
 
@@ -147,7 +147,7 @@ public final class LatencyCommands {
     }
 
     private void latencyDoctor(Call call) {
-        text(call, LatencyReport.advice(settings, latency));
+        text(call, LatencyReport.advice(instance.settings(), latency));
     }
 
     private static void text(Call call, String text) {
@@ -175,7 +175,7 @@ public final class LatencyCommands {
      */
     private static int histograms(Replies out, Command command) {
         int shown = 0;
-        LatencyHistogram histogram = command.stats.latency;
+        LatencyHistogram histogram = command.stats.latency();
         if (histogram != null) {
             out.bulk(command.fullName());
             histogram(out, histogram);

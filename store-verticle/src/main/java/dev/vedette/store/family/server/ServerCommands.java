@@ -16,6 +16,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.wire.resp.RedisVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -133,7 +134,7 @@ public final class ServerCommands {
         boolean lazily = call.argc() == 1
                 ? call.settings().lazyfreeLazyUserFlush
                 : call.args().is(1, "async");
-        call.stats().lazyFreedObjects += lazily ? removed : 0;
+        call.stats().add(Counter.LAZY_FREED_OBJECTS, lazily ? removed : 0);
         dataset.keyChanges.emptied(database);
         database.clear();
         return removed;

@@ -21,6 +21,7 @@ import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.instance.Settings.Switch;
 import dev.vedette.store.state.memory.MemoryUse;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Endpoint;
@@ -278,7 +279,7 @@ public final class ControlledStore implements Store {
     public void obey(@Nullable ClusterMap map) {
         dataset.control.managed = map != null;
         dataset.control.writeQuorum = map != null && map.writeQuorum().enabled();
-        instance.settings.requireExactReplica(dataset.control.writeQuorum);
+        instance.setSwitch(Switch.EXACT_REPLICA, dataset.control.writeQuorum);
     }
 
     @Override

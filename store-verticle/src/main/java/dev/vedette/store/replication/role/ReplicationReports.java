@@ -10,6 +10,7 @@ import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger.Level;
@@ -91,8 +92,8 @@ public final class ReplicationReports {
             case ToStore.BacklogState backlog -> state.backlog = backlog;
             case ToStore.SyncCounts counts -> state.counted(counts);
             case ToStore.Traffic traffic -> {
-                stats.netReplicationInputBytes += traffic.receivedBytes();
-                stats.netReplicationOutputBytes += traffic.sentBytes();
+                stats.add(Counter.NET_REPLICATION_INPUT_BYTES, traffic.receivedBytes());
+                stats.add(Counter.NET_REPLICATION_OUTPUT_BYTES, traffic.sentBytes());
             }
             case ToStore.FailoverPrepared prepared -> failover.endPreparation();
             case ToStore.FailoverAnswered answer -> {

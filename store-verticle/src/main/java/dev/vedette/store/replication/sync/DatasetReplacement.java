@@ -15,6 +15,7 @@ import dev.vedette.store.persistence.snapshot.Saving;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.rdb.RdbSource;
 import java.lang.System.Logger.Level;
@@ -182,7 +183,7 @@ public final class DatasetReplacement {
             log("MASTER <-> REPLICA sync: Flushing old data");
             log(LOADING);
             if (instance.config.getBool("replica-lazy-flush")) {
-                stats.lazyFreedObjects += dataset.keyspace.size();
+                stats.add(Counter.LAZY_FREED_OBJECTS, dataset.keyspace.size());
             }
             dataset.deleteAllKeys();
             roles.emptied();
@@ -227,7 +228,8 @@ public final class DatasetReplacement {
         replaceCopy();
         stopSaving();
         appendOnly.suspend();
-        stats.lazyFreedObjects += dataset.keyspace.size(); // Redis always frees a swapped-out dataset lazily
+        stats.add(
+                Counter.LAZY_FREED_OBJECTS, dataset.keyspace.size()); // Redis always frees a swapped-out dataset lazily
         loader.adopt(dump, dataset.keyspace);
         for (int i = 0; i < dataset.keyspace.databaseCount(); i++) {
             dataset.keyChanges.reloaded(dataset.keyspace.database(i));

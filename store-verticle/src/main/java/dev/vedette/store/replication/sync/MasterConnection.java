@@ -12,6 +12,7 @@ import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -102,7 +103,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
 
     @Override
     protected boolean tolerates(FailedCommand failure) {
-        stats.unexpectedErrorReplies++;
+        stats.increment(Counter.UNEXPECTED_ERROR_REPLIES);
         String name = failure.isUnknown() ? "<unknown>" : failure.name().toLowerCase(Locale.ROOT);
         log("== CRITICAL == This replica is sending an error to its master: '" + Errors.withoutCode(failure.error())
                 + "' after processing the command '" + name + "'");
@@ -121,7 +122,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         if (!failure.explanation().isEmpty()) {
             log(failure.explanation());
         }
-        if (instance.settings.replicaReadOnly
+        if (instance.settings().replicaReadOnly
                 && !instance.config.getString("propagation-error-behavior").equals("ignore")) {
             log("Exiting, because propagation-error-behavior is set to panic.");
             exit.run();

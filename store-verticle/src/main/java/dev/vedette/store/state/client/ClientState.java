@@ -1,8 +1,7 @@
 package dev.vedette.store.state.client;
 
 import dev.vedette.store.state.gate.CommitRounds;
-import dev.vedette.store.state.instance.ServerClock;
-import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -23,9 +22,9 @@ public final class ClientState {
     public final Migrations migrations;
     public final HeldSlots heldSlots;
 
-    public ClientState(ServerClock clock, Settings settings) {
-        tracking = new Tracking(registry, clock, settings, commits);
-        pauses = new Pauses(clock, registry);
+    public ClientState(Instance instance) {
+        tracking = new Tracking(registry, instance, commits);
+        pauses = new Pauses(instance.clock, registry);
         migrations = new Migrations(pauses);
         heldSlots = new HeldSlots(pauses);
     }

@@ -1,8 +1,7 @@
 package dev.vedette.store.state.client;
 
 import dev.vedette.store.state.gate.CommitRounds;
-import dev.vedette.store.state.instance.ServerClock;
-import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
@@ -54,8 +53,7 @@ public final class Tracking {
     }
 
     private final ClientRegistry registry;
-    private final ServerClock clock;
-    private final Settings settings;
+    private final Instance instance;
     private final CommitRounds commits;
     /** Maps each key to the IDs of its readers. IDs avoid retaining disconnected sessions. */
     private Map<ByteKey, Set<Long>> readers = new LinkedHashMap<>();
@@ -73,11 +71,10 @@ public final class Tracking {
     private boolean unsettled;
     private boolean sendScheduled;
 
-    Tracking(ClientRegistry registry, ServerClock clock, Settings settings, CommitRounds commits) {
+    Tracking(ClientRegistry registry, Instance instance, CommitRounds commits) {
         this.commits = commits;
         this.registry = registry;
-        this.clock = clock;
-        this.settings = settings;
+        this.instance = instance;
     }
 
     // ------------------------------------------------------------------ statistics
@@ -205,7 +202,7 @@ public final class Tracking {
      * and also periodically in case no command follows the one that lowered the limit.
      */
     public void forgetKeysBeyondLimit() {
-        long keysMax = settings.trackingTableMaxKeys;
+        long keysMax = instance.settings().trackingTableMaxKeys;
         for (int i = 0; i < EVICTIONS_PER_CALL_MAX && keysMax > 0 && readers.size() > keysMax; i++) {
             Iterator<Map.Entry<ByteKey, Set<Long>>> oldest = readers.entrySet().iterator();
             Map.Entry<ByteKey, Set<Long>> entry = oldest.next();
@@ -269,7 +266,7 @@ public final class Tracking {
     private void schedulePendingIfNeeded() {
         if (unsettled && running == null && !sendScheduled) {
             sendScheduled = true;
-            clock.after(1, () -> {
+            instance.clock.after(1, () -> {
                 sendScheduled = false;
                 if (running == null) {
                     sendPending(null);

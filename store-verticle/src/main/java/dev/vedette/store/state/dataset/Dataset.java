@@ -9,7 +9,7 @@ import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.disk.AppendOnlyState;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.gate.ReplyGate;
-import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.stats.ServerStats;
 
 /** The keys, the stream of their changes, and how far that stream is replicated and persisted. */
@@ -27,14 +27,14 @@ public final class Dataset {
 
     public final AppendOnlyState appendOnly = new AppendOnlyState();
 
-    public Dataset(Keyspace keyspace, ChangeStream changes, ClientState clients, Settings settings, ServerStats stats) {
+    public Dataset(Keyspace keyspace, ChangeStream changes, ClientState clients, Instance instance, ServerStats stats) {
         this.keyspace = keyspace;
         this.changes = changes;
         gate = new ReplyGate(changes, clients.commits);
         gate.addReader(appendOnly);
         ackRequests = new AckRequests(replication, changes);
         keyChanges = new KeyChanges(
-                clients.watches, clients.keyWaits, clients.tracking, clients.pubSub, changes, settings, stats);
+                clients.watches, clients.keyWaits, clients.tracking, clients.pubSub, changes, instance, stats);
         keyspace.setListener(keyChanges);
     }
 

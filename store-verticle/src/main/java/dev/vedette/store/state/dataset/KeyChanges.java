@@ -11,7 +11,8 @@ import dev.vedette.store.state.client.KeyWaits;
 import dev.vedette.store.state.client.PubSub;
 import dev.vedette.store.state.client.Tracking;
 import dev.vedette.store.state.client.Watches;
-import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.resp.HashSlot;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ public final class KeyChanges implements KeyspaceListener {
     private final Tracking tracking;
     private final PubSub pubSub;
     private final ChangeStream changes;
-    private final Settings settings;
+    private final Instance instance;
     private final ServerStats stats;
     private BitSet silentSlots = new BitSet();
     private Runnable onEmptied = () -> {};
@@ -47,14 +48,14 @@ public final class KeyChanges implements KeyspaceListener {
             Tracking tracking,
             PubSub pubSub,
             ChangeStream changes,
-            Settings settings,
+            Instance instance,
             ServerStats stats) {
         this.watches = watches;
         this.keyWaits = keyWaits;
         this.tracking = tracking;
         this.pubSub = pubSub;
         this.changes = changes;
-        this.settings = settings;
+        this.instance = instance;
         this.stats = stats;
     }
 
@@ -74,7 +75,7 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Publishes a keyspace event if notify-keyspace-events enables its class. */
     public void publish(NotifyClass notifyClass, String event, byte[] key, int database) {
-        if ((settings.notifyBits & NotifyClass.OVERWRITES) == 0) {
+        if ((instance.settings().notifyBits & NotifyClass.OVERWRITES) == 0) {
             send(notifyClass, event, key, database);
         } else {
             overwrites.publish(notifyClass, event, key, database, (kind, name) -> send(kind, name, key, database));
@@ -83,15 +84,15 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Publishes an event for fields of a hash if notify-keyspace-events enables it. */
     public void publishFields(String event, byte[] key, int database, List<byte[]> fields) {
-        if ((settings.notifyBits & NotifyClass.HASH.bit()) != 0
-                && (settings.notifyBits & NotifyClass.SUBKEYS) != 0
+        if ((instance.settings().notifyBits & NotifyClass.HASH.bit()) != 0
+                && (instance.settings().notifyBits & NotifyClass.SUBKEYS) != 0
                 && !isSilent(key)) {
-            FieldEvents.publish(pubSub, settings.notifyBits, event, key, database, fields);
+            FieldEvents.publish(pubSub, instance.settings().notifyBits, event, key, database, fields);
         }
     }
 
     private void send(NotifyClass notifyClass, String event, byte[] key, int database) {
-        int bits = settings.notifyBits;
+        int bits = instance.settings().notifyBits;
         if ((bits & notifyClass.bit()) == 0 || isSilent(key)) {
             return;
         }
@@ -108,7 +109,7 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Notifies WATCH, blocked clients and client tracking that a key was modified or deleted. */
     public void touched(Database database, byte[] key) {
-        if (settings.lrm) {
+        if (instance.settings().lrm) {
             database.markModified(key);
         }
         touched(database, key, true);
@@ -126,7 +127,7 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** The same for a key argument. Does not allocate unless a client may need the notification. */
     public void touched(Database database, Args args, int arg) {
-        if (settings.lrm || tracking.isActive() || keyWaits.hasWaitsThatFailOnDelete()) {
+        if (instance.settings().lrm || tracking.isActive() || keyWaits.hasWaitsThatFailOnDelete()) {
             touched(database, args.bytes(arg));
         } else {
             watches.touched(database, args, arg);
@@ -161,20 +162,20 @@ public final class KeyChanges implements KeyspaceListener {
 
     /** Counts, announces and propagates the eviction of a key. */
     public void evicted(Database database, byte[] key) {
-        stats.evictedKeys++;
+        stats.increment(Counter.EVICTED_KEYS);
         touched(database, key);
         publish(NotifyClass.EVICTED, "evicted", key, database.number());
         if (propagates()) {
-            changes.add(database.number(), settings.lazyfreeLazyEviction ? UNLINK : DEL, key);
+            changes.add(database.number(), instance.settings().lazyfreeLazyEviction ? UNLINK : DEL, key);
         }
     }
 
     @Override
     public void expired(Database database, byte[] key, boolean large) {
-        stats.expiredKeys++;
-        stats.lazyFreedObjects += large && settings.lazyfreeLazyExpire ? 1 : 0;
+        stats.increment(Counter.EXPIRED_KEYS);
+        stats.add(Counter.LAZY_FREED_OBJECTS, large && instance.settings().lazyfreeLazyExpire ? 1 : 0);
         if (propagates()) {
-            changes.add(database.number(), settings.lazyfreeLazyExpire ? UNLINK : DEL, key);
+            changes.add(database.number(), instance.settings().lazyfreeLazyExpire ? UNLINK : DEL, key);
         }
         publish(NotifyClass.EXPIRED, "expired", key, database.number());
         touched(database, key, false);
@@ -182,7 +183,7 @@ public final class KeyChanges implements KeyspaceListener {
 
     @Override
     public void fieldsExpired(Database database, byte[] key, List<byte[]> parts, boolean emptied) {
-        stats.expiredFields += parts.size();
+        stats.add(Counter.EXPIRED_FIELDS, parts.size());
         if (propagates()) {
             byte[][] words = new byte[2 + parts.size()][];
             words[0] = HDEL;
@@ -202,7 +203,7 @@ public final class KeyChanges implements KeyspaceListener {
 
     @Override
     public void added(Database database, Object entry) {
-        if (settings.notifyBits != 0) {
+        if (instance.settings().notifyBits != 0) {
             publish(NotifyClass.NEW, "new", Entries.key(entry), database.number());
         }
         if (!Entries.isString(entry)) {

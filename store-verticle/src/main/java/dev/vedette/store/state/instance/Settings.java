@@ -1,213 +1,180 @@
 package dev.vedette.store.state.instance;
 
 import dev.vedette.keyspace.EvictionPolicy;
-import dev.vedette.keyspace.Keyspace;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.config.OutputLimits;
 import dev.vedette.store.config.ServerConfig;
-import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Caches the directives that hot paths read in plain fields, which {@link #follow} keeps up to date. Other code reads
- * the configuration directly. {@link #activeExpire} is the only field that is not a directive.
+ * An immutable copy of the directives that hot paths read. Other code reads the configuration directly. Do not keep
+ * one in a field: {@link Instance#settings} returns a new value after each change.
  */
 public final class Settings {
 
-    private final ServerConfig config;
-    /** The directives that {@link #read} has asked for. */
-    private final Set<String> followed = new LinkedHashSet<>();
+    /** The settings that are not directives. */
+    public enum Switch {
+        /** DEBUG SET-ACTIVE-EXPIRE. */
+        ACTIVE_EXPIRE,
+        /** DEBUG SET-ALLOW-ACCESS-EXPIRED: commands see expired keys and fields. */
+        ACCESS_EXPIRED,
+        /** A command that changes data without propagating it is an internal error. Tests turn this on. */
+        AUDIT_PROPAGATION,
+        /** Clients and eviction cannot change a replica's data, which in quorum mode must equal the master's. */
+        EXACT_REPLICA
+    }
 
-    public boolean replicaReadOnly;
-    public boolean replicaServeStaleData;
-    public boolean replicaIgnoreMaxMemory;
-    public int minReplicasToWrite;
-    public long minReplicasMaxLagMillis;
-    public boolean stopWritesOnBgsaveError;
-    public String password = "";
-    public int notifyBits;
-    public long protoMaxBulkLen;
-    public long queryBufferLimitBytes;
-    public long maxMemoryBytes;
+    public final boolean replicaReadOnly;
+    public final boolean replicaServeStaleData;
+    public final boolean replicaIgnoreMaxMemory;
+    public final int minReplicasToWrite;
+    public final long minReplicasMaxLagMillis;
+    public final boolean stopWritesOnBgsaveError;
+    public final int notifyBits;
+    public final long protoMaxBulkLen;
+    public final long queryBufferLimitBytes;
+    public final long maxMemoryBytes;
     /** The limit for all clients together: bytes, 0 for none, or a negated percentage of maxmemory. */
-    public long maxMemoryClients;
+    public final long maxMemoryClients;
 
-    public String maxMemoryPolicy = "noeviction";
-    public EvictionPolicy evictionPolicy = EvictionPolicy.NOEVICTION;
+    public final String maxMemoryPolicy;
+    public final EvictionPolicy evictionPolicy;
 
     /** Whether only modifications refresh a key's idle time (the LRM policies). */
-    public boolean lrm;
+    public final boolean lrm;
 
-    public int maxMemorySamples;
+    public final int maxMemorySamples;
     /** From 0 to 100. Controls how long eviction may delay a command. */
-    public int evictionTenacity;
+    public final int evictionTenacity;
 
     /** Suspends expiry and eviction on a master while a tool copies data into it. */
-    public boolean importMode;
+    public final boolean importMode;
 
     /** 0 disables the latency monitor. */
-    public long latencyThresholdMillis;
+    public final long latencyThresholdMillis;
     /** Whether to keep a latency histogram per command. */
-    public boolean latencyTracking;
+    public final boolean latencyTracking;
 
-    public int hashMaxListpackEntries;
-    public int hashMaxListpackValue;
-    public int setMaxIntsetEntries;
-    public int setMaxListpackEntries;
-    public int setMaxListpackValue;
-    public int zsetMaxListpackEntries;
-    public int zsetMaxListpackValue;
-    public int listMaxListpackSize;
-    public int listCompressDepth;
-    public long streamNodeMaxBytes;
-    public long streamNodeMaxEntries;
-    public int streamIdmpDurationSeconds = 100;
-    public int streamIdmpMaxSize = 100;
-    public int hllSparseMaxBytes;
-    /** DEBUG SET-ACTIVE-EXPIRE. */
-    public boolean activeExpire = true;
+    public final int hashMaxListpackEntries;
+    public final int hashMaxListpackValue;
+    public final int setMaxIntsetEntries;
+    public final int setMaxListpackEntries;
+    public final int setMaxListpackValue;
+    public final int zsetMaxListpackEntries;
+    public final int zsetMaxListpackValue;
+    public final int listMaxListpackSize;
+    public final int listCompressDepth;
+    public final long streamNodeMaxBytes;
+    public final long streamNodeMaxEntries;
+    public final int streamIdmpDurationSeconds;
+    public final int streamIdmpMaxSize;
+    public final int hllSparseMaxBytes;
+    public final boolean activeExpire;
+    public final boolean accessesExpired;
+    public final boolean auditsPropagation;
 
-    /** Set by DEBUG SET-ALLOW-ACCESS-EXPIRED: commands see expired keys and fields. */
-    public boolean accessesExpired;
-
-    /** Whether a command that changes data without propagating it is an internal error. All tests set the property. */
-    public boolean auditsPropagation = Boolean.getBoolean("vedette.audit");
-
-    public boolean lazyfreeLazyEviction;
-    public boolean lazyfreeLazyExpire;
-    public boolean lazyExpiresInNestedScans;
-    public boolean lazyfreeLazyServerDel;
-    public boolean lazyfreeLazyUserDel;
-    public boolean lazyfreeLazyUserFlush;
-    public int maxClients;
-    public int timeoutSeconds;
+    public final boolean lazyfreeLazyEviction;
+    public final boolean lazyfreeLazyExpire;
+    public final boolean lazyExpiresInNestedScans;
+    public final boolean lazyfreeLazyServerDel;
+    public final boolean lazyfreeLazyUserDel;
+    public final boolean lazyfreeLazyUserFlush;
+    public final int maxClients;
+    public final int timeoutSeconds;
     /** client-output-buffer-limit. */
-    public OutputLimits outputLimits = OutputLimits.DEFAULT;
+    public final OutputLimits outputLimits;
 
     /** The maximum number of keys in the client tracking table, or 0 for no limit. */
-    public long trackingTableMaxKeys;
+    public final long trackingTableMaxKeys;
 
     /** How long a script may run before other clients get BUSY errors, or 0 for no limit. */
-    public long busyReplyThresholdMillis;
+    public final long busyReplyThresholdMillis;
 
     /** Whether reads in quorum mode skip the round trip to the replicas ({@code write-quorum-reads committed}). */
-    public boolean relaxedReads;
+    public final boolean relaxedReads;
 
-    private boolean exactReplica;
+    Settings(Reader read, Set<Switch> switches) {
+        activeExpire = switches.contains(Switch.ACTIVE_EXPIRE);
+        accessesExpired = switches.contains(Switch.ACCESS_EXPIRED);
+        auditsPropagation = switches.contains(Switch.AUDIT_PROPAGATION);
+        replicaReadOnly = read.flag("replica-read-only") || switches.contains(Switch.EXACT_REPLICA);
+        replicaIgnoreMaxMemory = read.flag("replica-ignore-maxmemory") || switches.contains(Switch.EXACT_REPLICA);
 
-    Settings(ServerConfig config) {
-        this.config = config;
-    }
+        relaxedReads = read.text("write-quorum-reads").equals("committed");
+        replicaServeStaleData = read.flag("replica-serve-stale-data");
+        minReplicasToWrite = read.clamped("min-replicas-to-write");
+        minReplicasMaxLagMillis = read.number("min-replicas-max-lag") * 1000;
+        stopWritesOnBgsaveError = read.flag("stop-writes-on-bgsave-error");
+        notifyBits = NotifyClass.parse(read.text("notify-keyspace-events"));
+        protoMaxBulkLen = read.number("proto-max-bulk-len");
+        queryBufferLimitBytes = read.number("client-query-buffer-limit");
+        importMode = read.flag("import-mode");
+        latencyThresholdMillis = read.number("latency-monitor-threshold");
+        latencyTracking = read.flag("latency-tracking");
+        maxClients = read.clamped("maxclients");
+        outputLimits = read.outputLimits();
+        timeoutSeconds = read.clamped("timeout");
+        trackingTableMaxKeys = read.number("tracking-table-max-keys");
+        lazyfreeLazyEviction = read.flag("lazyfree-lazy-eviction");
+        busyReplyThresholdMillis = read.number("busy-reply-threshold");
+        lazyfreeLazyExpire = read.flag("lazyfree-lazy-expire");
+        lazyExpiresInNestedScans = read.flag("lazyexpire-nested-arbitrary-keys");
+        lazyfreeLazyServerDel = read.flag("lazyfree-lazy-server-del");
+        lazyfreeLazyUserDel = read.flag("lazyfree-lazy-user-del");
+        lazyfreeLazyUserFlush = read.flag("lazyfree-lazy-user-flush");
 
-    /** Returns the configuration, for directives that are not cached. */
-    public ServerConfig config() {
-        return config;
-    }
+        hashMaxListpackEntries = read.clamped("hash-max-listpack-entries");
+        hashMaxListpackValue = read.clamped("hash-max-listpack-value");
+        setMaxIntsetEntries = read.clamped("set-max-intset-entries");
+        setMaxListpackEntries = read.clamped("set-max-listpack-entries");
+        setMaxListpackValue = read.clamped("set-max-listpack-value");
+        zsetMaxListpackEntries = read.clamped("zset-max-listpack-entries");
+        zsetMaxListpackValue = read.clamped("zset-max-listpack-value");
+        listMaxListpackSize = (int) read.number("list-max-listpack-size");
+        listCompressDepth = read.clamped("list-compress-depth");
+        streamNodeMaxBytes = read.number("stream-node-max-bytes");
+        streamNodeMaxEntries = read.number("stream-node-max-entries");
+        streamIdmpDurationSeconds = read.clamped("stream-idmp-duration");
+        streamIdmpMaxSize = read.clamped("stream-idmp-maxsize");
+        hllSparseMaxBytes = read.clamped("hll-sparse-max-bytes");
 
-    /**
-     * Reads the directives now and after every CONFIG SET that changes one, and passes the LFU settings to the
-     * keyspace.
-     */
-    public void follow(Keyspace keyspace) {
-        read(keyspace);
-        config.onChange(
-                changed -> {
-                    read(keyspace);
-                    return null;
-                },
-                followed.toArray(String[]::new));
-    }
-
-    /** Keeps clients and eviction from changing a replica's data, which in quorum mode must be exactly the master's. */
-    public void requireExactReplica(boolean required) {
-        exactReplica = required;
-        readReplicaFlags();
-    }
-
-    private void readReplicaFlags() {
-        replicaReadOnly = flag("replica-read-only") || exactReplica;
-        replicaIgnoreMaxMemory = flag("replica-ignore-maxmemory") || exactReplica;
-    }
-
-    private void read(Keyspace keyspace) {
-        readReplicaFlags();
-        relaxedReads = text("write-quorum-reads").equals("committed");
-        replicaServeStaleData = flag("replica-serve-stale-data");
-        minReplicasToWrite = clamped("min-replicas-to-write");
-        minReplicasMaxLagMillis = number("min-replicas-max-lag") * 1000;
-        stopWritesOnBgsaveError = flag("stop-writes-on-bgsave-error");
-        password = text("requirepass");
-        notifyBits = NotifyClass.parse(text("notify-keyspace-events"));
-        protoMaxBulkLen = number("proto-max-bulk-len");
-        queryBufferLimitBytes = number("client-query-buffer-limit");
-        importMode = flag("import-mode");
-        latencyThresholdMillis = number("latency-monitor-threshold");
-        latencyTracking = flag("latency-tracking");
-        maxClients = clamped("maxclients");
-        followed.add("client-output-buffer-limit");
-        outputLimits = config.outputLimits();
-        timeoutSeconds = clamped("timeout");
-        trackingTableMaxKeys = number("tracking-table-max-keys");
-        lazyfreeLazyEviction = flag("lazyfree-lazy-eviction");
-        busyReplyThresholdMillis = number("busy-reply-threshold");
-        lazyfreeLazyExpire = flag("lazyfree-lazy-expire");
-        lazyExpiresInNestedScans = flag("lazyexpire-nested-arbitrary-keys");
-        lazyfreeLazyServerDel = flag("lazyfree-lazy-server-del");
-        lazyfreeLazyUserDel = flag("lazyfree-lazy-user-del");
-        lazyfreeLazyUserFlush = flag("lazyfree-lazy-user-flush");
-        readEncodings();
-        readMemory(keyspace);
-    }
-
-    private void readEncodings() {
-        hashMaxListpackEntries = clamped("hash-max-listpack-entries");
-        hashMaxListpackValue = clamped("hash-max-listpack-value");
-        setMaxIntsetEntries = clamped("set-max-intset-entries");
-        setMaxListpackEntries = clamped("set-max-listpack-entries");
-        setMaxListpackValue = clamped("set-max-listpack-value");
-        zsetMaxListpackEntries = clamped("zset-max-listpack-entries");
-        zsetMaxListpackValue = clamped("zset-max-listpack-value");
-        listMaxListpackSize = (int) number("list-max-listpack-size");
-        listCompressDepth = clamped("list-compress-depth");
-        streamNodeMaxBytes = number("stream-node-max-bytes");
-        streamNodeMaxEntries = number("stream-node-max-entries");
-        streamIdmpDurationSeconds = clamped("stream-idmp-duration");
-        streamIdmpMaxSize = clamped("stream-idmp-maxsize");
-        hllSparseMaxBytes = clamped("hll-sparse-max-bytes");
-    }
-
-    private void readMemory(Keyspace keyspace) {
-        long limit = number("maxmemory");
+        long limit = read.number("maxmemory");
         // The value is unsigned, so a negative long exceeds any real amount of memory.
         maxMemoryBytes = limit < 0 ? Long.MAX_VALUE : limit;
-        maxMemoryClients = number("maxmemory-clients");
-        maxMemoryPolicy = text("maxmemory-policy");
+        maxMemoryClients = read.number("maxmemory-clients");
+        maxMemoryPolicy = read.text("maxmemory-policy");
         evictionPolicy = EvictionPolicy.of(maxMemoryPolicy);
-        maxMemorySamples = clamped("maxmemory-samples");
-        evictionTenacity = clamped("maxmemory-eviction-tenacity");
-        keyspace.tuneLfu(clamped("lfu-log-factor"), clamped("lfu-decay-time"));
+        maxMemorySamples = read.clamped("maxmemory-samples");
+        evictionTenacity = read.clamped("maxmemory-eviction-tenacity");
         lrm = maxMemoryPolicy.endsWith("-lrm");
-        keyspace.setLfu(evictionPolicy.isLfu());
     }
 
-    /** Reads a 64-bit directive, capped at {@link Integer#MAX_VALUE}, which is effectively unlimited. */
-    private int clamped(String name) {
-        long value = number(name);
-        return value < 0 || value > Integer.MAX_VALUE ? Integer.MAX_VALUE : (int) value;
-    }
+    /** Reads directives and collects their names, so that the settings can be replaced when one of them changes. */
+    record Reader(ServerConfig config, Set<String> names) {
+        /** Reads a 64-bit directive, capped at {@link Integer#MAX_VALUE}, which is effectively unlimited. */
+        int clamped(String name) {
+            long value = number(name);
+            return value < 0 || value > Integer.MAX_VALUE ? Integer.MAX_VALUE : (int) value;
+        }
 
-    private boolean flag(String name) {
-        followed.add(name);
-        return config.getBool(name);
-    }
+        boolean flag(String name) {
+            names.add(name);
+            return config.getBool(name);
+        }
 
-    private long number(String name) {
-        followed.add(name);
-        return config.getLong(name);
-    }
+        long number(String name) {
+            names.add(name);
+            return config.getLong(name);
+        }
 
-    private String text(String name) {
-        followed.add(name);
-        return config.getString(name);
+        String text(String name) {
+            names.add(name);
+            return config.getString(name);
+        }
+
+        OutputLimits outputLimits() {
+            names.add("client-output-buffer-limit");
+            return config.outputLimits();
+        }
     }
 }

@@ -3,9 +3,9 @@ package dev.vedette.store.state.memory;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
-import dev.vedette.store.state.instance.ServerClock;
-import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -30,28 +30,17 @@ public final class ClientMemory {
     private final ClientRegistry clients;
     private final ClientBytes bytes;
     private final MemoryHeadroom room;
-    private final Settings settings;
+    private final Instance instance;
     private final ServerStats stats;
-    private final ServerClock clock;
-    private final System.Logger log;
     /** Whether the next check must run eviction even if its client's usage is unchanged. */
     private boolean evictionDue;
 
-    ClientMemory(
-            ClientRegistry clients,
-            ClientBytes bytes,
-            MemoryHeadroom room,
-            Settings settings,
-            ServerStats stats,
-            ServerClock clock,
-            System.Logger log) {
+    ClientMemory(ClientRegistry clients, ClientBytes bytes, MemoryHeadroom room, Instance instance, ServerStats stats) {
         this.clients = clients;
         this.bytes = bytes;
         this.room = room;
-        this.settings = settings;
+        this.instance = instance;
         this.stats = stats;
-        this.clock = clock;
-        this.log = log;
     }
 
     /** Called when maxmemory or maxmemory-clients changes. */
@@ -95,8 +84,8 @@ public final class ClientMemory {
 
     /** Returns {@code maxmemory-clients} in bytes, or 0 for no limit. */
     private long configuredBytes() {
-        long value = settings.maxMemoryClients;
-        long limit = value < 0 ? settings.maxMemoryBytes / 100 * -value : value;
+        long value = instance.settings().maxMemoryClients;
+        long limit = value < 0 ? instance.settings().maxMemoryBytes / 100 * -value : value;
         return limit == 0 ? 0 : Math.max(limit, LIMIT_BYTES_MIN);
     }
 
@@ -160,8 +149,8 @@ public final class ClientMemory {
                 .reversed());
         for (int i = 0; i < largest.size() && bytes.total() > limit; i++) {
             Session session = largest.get(i);
-            log.log(Level.INFO, "Evicting client: " + ClientLine.of(session, clock.nowMillis()));
-            stats.evictedClients++;
+            instance.log.log(Level.INFO, "Evicting client: " + ClientLine.of(session, instance.clock.nowMillis()));
+            stats.increment(Counter.EVICTED_CLIENTS);
             session.closing = true;
             session.connection().closeNow();
             forget(session);

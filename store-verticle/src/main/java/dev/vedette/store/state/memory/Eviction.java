@@ -5,6 +5,7 @@ import dev.vedette.keyspace.EvictionPool;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.LatencyMonitor;
 import dev.vedette.store.state.stats.ServerStats;
 import java.util.concurrent.TimeUnit;
@@ -56,21 +57,21 @@ public final class Eviction {
         if (!mayEvict()) {
             return true;
         }
-        long excess = memoryUse.excessBytes(instance.settings.maxMemoryBytes);
-        boolean evicts = instance.settings.evictionPolicy.evicts() && !isImporting();
+        long excess = memoryUse.excessBytes(instance.settings().maxMemoryBytes);
+        boolean evicts = instance.settings().evictionPolicy.evicts() && !isImporting();
         boolean room = excess == 0 || evicts && evict(excess);
         stats.noteEviction(excess > 0 && (!room || continuationScheduled), instance.clock.nowMillis());
         return room;
     }
 
     private boolean isImporting() {
-        return instance.settings.importMode && !dataset.replication.isReplica();
+        return instance.settings().importMode && !dataset.replication.isReplica();
     }
 
     private boolean mayEvict() {
         return !dataset.persistence.isLoading()
                 && !clients.pauses.isActive()
-                && !(dataset.replication.isReplica() && instance.settings.replicaIgnoreMaxMemory);
+                && !(dataset.replication.isReplica() && instance.settings().replicaIgnoreMaxMemory);
     }
 
     /**
@@ -79,13 +80,13 @@ public final class Eviction {
      */
     private boolean evict(long excess) {
         long start = System.nanoTime();
-        long nanosMax = nanosMax(instance.settings.evictionTenacity);
+        long nanosMax = nanosMax(instance.settings().evictionTenacity);
         long freed = 0;
         int keys = 0;
         boolean found = true;
         while (freed < excess && found) {
-            EvictionPool.Victim victim =
-                    pool.next(dataset.keyspace, instance.settings.evictionPolicy, instance.settings.maxMemorySamples);
+            EvictionPool.Victim victim = pool.next(
+                    dataset.keyspace, instance.settings().evictionPolicy, instance.settings().maxMemorySamples);
             found = victim != null;
             if (victim != null) {
                 freed += remove(victim);
@@ -109,8 +110,8 @@ public final class Eviction {
         long before = database.dataBytes();
         long largeBefore = dataset.keyspace.largeValuesRemoved();
         database.remove(key, 0, key.length);
-        if (instance.settings.lazyfreeLazyEviction) {
-            stats.lazyFreedObjects += dataset.keyspace.largeValuesRemoved() - largeBefore;
+        if (instance.settings().lazyfreeLazyEviction) {
+            stats.add(Counter.LAZY_FREED_OBJECTS, dataset.keyspace.largeValuesRemoved() - largeBefore);
         }
         long freed = before - database.dataBytes();
         dataset.keyChanges.evicted(database, key);
@@ -137,7 +138,7 @@ public final class Eviction {
 
     private void continueEviction() {
         continuationScheduled = false;
-        if (instance.settings.maxMemoryBytes > 0) {
+        if (instance.settings().maxMemoryBytes > 0) {
             instance.clock.tick();
             evictIfNeeded();
         }
@@ -147,7 +148,7 @@ public final class Eviction {
      * Called after CONFIG SET changes maxmemory. Schedules eviction, and logs a warning if usage exceeds the new limit.
      */
     public void limitChanged() {
-        long limit = instance.settings.maxMemoryBytes;
+        long limit = instance.settings().maxMemoryBytes;
         if (limit == 0) {
             return;
         }

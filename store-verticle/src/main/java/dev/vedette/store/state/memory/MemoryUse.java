@@ -6,7 +6,6 @@ import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.change.ChangeStream;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientBytes;
-import dev.vedette.store.state.stats.ServerStats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +29,8 @@ public final class MemoryUse {
     private final ClientBytes clients;
     private final ChangeStream changes;
     private final ReplicationState replication;
-    private final ServerStats stats;
     private final ServerConfig config;
+    private long peakBytes;
     MemoryBounds bounds = MemoryBounds.ofProcess();
 
     MemoryUse(
@@ -39,20 +38,18 @@ public final class MemoryUse {
             ClientBytes clients,
             ChangeStream changes,
             ReplicationState replication,
-            ServerStats stats,
             ServerConfig config) {
         this.keyspace = keyspace;
         this.clients = clients;
         this.changes = changes;
         this.replication = replication;
-        this.stats = stats;
         this.config = config;
     }
 
     /** Returns used_memory, and updates the peak. */
     public long usedBytes() {
         long used = STARTUP_BYTES + keyspace.dataBytes() + clientBytes() + replicationBytes();
-        stats.peakMemoryBytes = Math.max(stats.peakMemoryBytes, used);
+        peakBytes = Math.max(peakBytes, used);
         return used;
     }
 
@@ -80,7 +77,7 @@ public final class MemoryUse {
     /** Returns the highest {@link #usedBytes} observed. */
     public long peakBytes() {
         usedBytes();
-        return stats.peakMemoryBytes;
+        return peakBytes;
     }
 
     /** Returns the usage of a server without data. */

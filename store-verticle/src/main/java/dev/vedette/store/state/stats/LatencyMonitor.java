@@ -1,6 +1,6 @@
 package dev.vedette.store.state.stats;
 
-import dev.vedette.store.state.instance.Settings;
+import dev.vedette.store.state.instance.Instance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -53,11 +53,11 @@ public final class LatencyMonitor {
         }
     }
 
-    private final Settings settings;
+    private final Instance instance;
     private final Map<String, Event> events = new TreeMap<>();
 
-    public LatencyMonitor(Settings settings) {
-        this.settings = settings;
+    public LatencyMonitor(Instance instance) {
+        this.instance = instance;
     }
 
     /**
@@ -66,7 +66,7 @@ public final class LatencyMonitor {
      * @param event the event name, such as command, fast-command, expire-cycle, eviction-cycle or aof-fsync-always
      */
     public void add(String event, long millis, long nowMillis) {
-        long threshold = settings.latencyThresholdMillis;
+        long threshold = instance.settings().latencyThresholdMillis;
         if (threshold > 0 && millis >= threshold) {
             events.computeIfAbsent(event, e -> new Event()).add(nowMillis / 1000, millis);
         }

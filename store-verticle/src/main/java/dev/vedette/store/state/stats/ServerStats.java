@@ -1,70 +1,18 @@
 package dev.vedette.store.state.stats;
 
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The counters of INFO stats, which CONFIG RESETSTAT resets. Thread: the event loop. */
 public final class ServerStats {
-    public long connectionsReceived;
-    public long commandsProcessed;
-    public long netInputBytes;
-    public long netOutputBytes;
-    public long rejectedConnections;
-    public long expiredKeys;
-    public long evictedKeys;
-    public long evictedScripts;
-    /**
-     * The objects that Redis would have freed lazily: large values removed by UNLINK or under a lazyfree directive, and
-     * keys of databases that were flushed asynchronously, by a command or by a full sync.
-     */
-    public long lazyFreedObjects;
+    private final long[] counts = new long[Counter.values().length];
+    private boolean ioThreadsActive;
+    private @Nullable HotKeys hotKeys;
 
-    public long keyspaceHits;
-    public long keyspaceMisses;
-    public long unexpectedErrorReplies;
-    public long totalErrorReplies;
-    public boolean ioThreadsActive;
-    public long ioThreadedReads;
-    public long ioThreadedWrites;
-    public long totalReadsProcessed;
-    public long totalWritesProcessed;
-    public long expiredTimeCapReached;
-    /** Clients disconnected by client-output-buffer-limit. */
-    public long outputLimitDisconnections;
-
-    /** Bytes of replication stream and snapshots received from the master; not part of {@link #netInputBytes}. */
-    public long netReplicationInputBytes;
-    /** Bytes sent to replicas; not part of {@link #netOutputBytes}. */
-    public long netReplicationOutputBytes;
-    /** Clients evicted because total client memory exceeded its limit (maxmemory-clients). */
-    public long evictedClients;
-    /** Nanoseconds spent in the expiry cycle. */
-    public long expireCycleNanos;
-    /** Total time in milliseconds during which usage exceeded maxmemory. */
-    public long evictionExceededMillis;
     /** The time at which usage exceeded maxmemory, in Unix milliseconds, or 0 while it is within the limit. */
     private long evictionExceededSince;
-    /** RESTORE payloads that were deeply validated. */
-    public long dumpPayloadSanitizations;
-    /** The highest used_memory observed. Not reset by CONFIG RESETSTAT. */
-    public long peakMemoryBytes;
-
-    public long expiredFields;
-
-    // The expirations by the periodic cycle, as opposed to those on access.
-    public long activelyExpiredKeys;
-    public long activelyExpiredFields;
-
-    /** Clients disconnected by client-query-buffer-limit. */
-    public long inputLimitDisconnections;
-    /** Event-loop iterations in which clients were sent replies. */
-    public long iterations;
-    /** Time spent in clients' commands. Commands nested in EXEC or a script count once. */
-    public long commandNanos;
-
-    /** The running HOTKEYS session, or null. */
-    public @Nullable HotKeys hotKeys;
 
     public final Rate iterationRate = new Rate();
     public final Rate commandMicrosRate = new Rate();
@@ -74,15 +22,46 @@ public final class ServerStats {
     public final Rate replicationInputRate = new Rate();
     public final Rate replicationOutputRate = new Rate();
 
+    public void increment(Counter counter) {
+        add(counter, 1);
+    }
+
+    public void add(Counter counter, long amount) {
+        counts[counter.ordinal()] += amount;
+    }
+
+    public long get(Counter counter) {
+        return counts[counter.ordinal()];
+    }
+
+    /** Records whether any I/O loop serves a socket. */
+    public void noteIoThreads(boolean active) {
+        ioThreadsActive = active;
+    }
+
+    public boolean ioThreadsActive() {
+        return ioThreadsActive;
+    }
+
+    /** Attributes the cost of further commands to a HOTKEYS session, or to none. */
+    public void attributeTo(@Nullable HotKeys session) {
+        hotKeys = session;
+    }
+
+    /** Returns the running HOTKEYS session, or null. */
+    public @Nullable HotKeys hotKeys() {
+        return hotKeys;
+    }
+
     /** Samples the counters for INFO's instantaneous rates. Called ten times a second. */
     public void sample(long nowMillis) {
-        iterationRate.sample(nowMillis, iterations);
-        commandMicrosRate.sample(nowMillis, commandNanos / 1000);
-        commandRate.sample(nowMillis, commandsProcessed);
-        inputRate.sample(nowMillis, netInputBytes + netReplicationInputBytes);
-        outputRate.sample(nowMillis, netOutputBytes + netReplicationOutputBytes);
-        replicationInputRate.sample(nowMillis, netReplicationInputBytes);
-        replicationOutputRate.sample(nowMillis, netReplicationOutputBytes);
+        iterationRate.sample(nowMillis, get(Counter.ITERATIONS));
+        commandMicrosRate.sample(nowMillis, get(Counter.COMMAND_NANOS) / 1000);
+        commandRate.sample(nowMillis, get(Counter.COMMANDS_PROCESSED));
+        inputRate.sample(nowMillis, get(Counter.NET_INPUT_BYTES) + get(Counter.NET_REPLICATION_INPUT_BYTES));
+        outputRate.sample(nowMillis, get(Counter.NET_OUTPUT_BYTES) + get(Counter.NET_REPLICATION_OUTPUT_BYTES));
+        replicationInputRate.sample(nowMillis, get(Counter.NET_REPLICATION_INPUT_BYTES));
+        replicationOutputRate.sample(nowMillis, get(Counter.NET_REPLICATION_OUTPUT_BYTES));
     }
 
     /** Error reply counts for up to 128 distinct error codes (INFO errorstats). */
@@ -91,7 +70,7 @@ public final class ServerStats {
     /** Records whether usage currently exceeds maxmemory. */
     public void noteEviction(boolean exceeded, long nowMillis) {
         if (!exceeded) {
-            evictionExceededMillis += currentEvictionExceededMillis(nowMillis);
+            add(Counter.EVICTION_EXCEEDED_MILLIS, currentEvictionExceededMillis(nowMillis));
             evictionExceededSince = 0;
         } else if (evictionExceededSince == 0) {
             evictionExceededSince = nowMillis;
@@ -105,7 +84,7 @@ public final class ServerStats {
 
     /** Counts an error reply under its error code. */
     public void countError(String text) {
-        totalErrorReplies++;
+        increment(Counter.TOTAL_ERROR_REPLIES);
         int end = text.indexOf(' ');
         String code = end > 0 ? text.substring(0, end) : text;
         if (errors.size() < 128 || errors.containsKey(code)) {
@@ -115,38 +94,8 @@ public final class ServerStats {
 
     /** Resets the counters (CONFIG RESETSTAT). */
     public void reset() {
-        connectionsReceived = 0;
-        commandsProcessed = 0;
-        netInputBytes = 0;
-        netOutputBytes = 0;
-        rejectedConnections = 0;
-        expiredKeys = 0;
-        evictedKeys = 0;
-        evictedScripts = 0;
-        lazyFreedObjects = 0;
-        keyspaceHits = 0;
-        keyspaceMisses = 0;
-        unexpectedErrorReplies = 0;
-        totalErrorReplies = 0;
-        ioThreadedReads = 0;
-        ioThreadedWrites = 0;
-        totalReadsProcessed = 0;
-        totalWritesProcessed = 0;
-        expiredTimeCapReached = 0;
-        outputLimitDisconnections = 0;
-        netReplicationInputBytes = 0;
-        netReplicationOutputBytes = 0;
-        evictedClients = 0;
-        expireCycleNanos = 0;
-        evictionExceededMillis = 0;
+        Arrays.fill(counts, 0);
         evictionExceededSince = 0;
-        dumpPayloadSanitizations = 0;
-        expiredFields = 0;
-        activelyExpiredKeys = 0;
-        activelyExpiredFields = 0;
-        inputLimitDisconnections = 0;
-        iterations = 0;
-        commandNanos = 0;
         errors.clear();
         iterationRate.reset();
         commandMicrosRate.reset();

@@ -27,6 +27,7 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.state.session.LongDoubles;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.syntax.Decimals;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -386,7 +387,7 @@ final class StringCommands {
             }
         }
         if (SetOptions.hasTime(options) && call.isDue(expireAt)) {
-            call.stats().expiredKeys++;
+            call.stats().increment(Counter.EXPIRED_KEYS);
             if (call.peek(1) != null) {
                 remove(call, call.settings().lazyfreeLazyServerDel);
             }

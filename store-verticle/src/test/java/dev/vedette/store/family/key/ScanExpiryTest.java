@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.state.instance.Settings.Switch;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +20,7 @@ class ScanExpiryTest {
         client.command("SET", "a", "1", "PX", "5");
         client.command("SET", "b", "1", "PX", "5");
         server.takeChanges();
-        server.store.instance.settings.activeExpire = false;
+        server.store.instance.setSwitch(Switch.ACTIVE_EXPIRE, false);
         server.advance(10);
         client.command(command.split(" "));
         String changes = new String(server.takeChanges(), StandardCharsets.US_ASCII);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.RespEncoder;
 import java.util.List;
@@ -39,7 +40,7 @@ class ScriptEvictionTest {
         assertFalse(runsByName("return 'unused'"));
         assertTrue(runsByName("return 'loaded'") && runsByName("return 'loaded later'"));
         assertEquals(502, server.store.scripting.scriptCount());
-        assertEquals(19_502, server.store.stats.evictedScripts);
+        assertEquals(19_502, server.store.stats.get(Counter.EVICTED_SCRIPTS));
         long bytes = server.store.scripting.scriptBytes() + server.store.scripting.scriptMemoryBytes();
         assertTrue(bytes < 5_000_000, bytes + " bytes remain of 20 MB of scripts");
     }

@@ -14,6 +14,7 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.testkit.Eventually;
@@ -298,7 +299,10 @@ class DivergenceTest {
             replica.store.master.apply(Buffer.buffer(master.takeChanges()));
             replicaReader.command("PFCOUNT", generator.key("hyperloglog"));
             replica.takeChanges();
-            assertEquals(0, replica.store.stats.unexpectedErrorReplies, "commands that failed on the replica");
+            assertEquals(
+                    0,
+                    replica.store.stats.get(Counter.UNEXPECTED_ERROR_REPLIES),
+                    "commands that failed on the replica");
             compare("the replica", contents(master, shards != null), replica);
         }
 

@@ -10,6 +10,7 @@ import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.wire.resp.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class ClientMemoryTest {
         assertTrue(large.isClosed());
         assertFalse(middle.isClosed());
         assertFalse(small.isClosed());
-        assertEquals(1, server.store.stats.evictedClients);
+        assertEquals(1, server.store.stats.get(Counter.EVICTED_CLIENTS));
         assertTrue(server.store.memory.clients.totalBytes() <= 500_000);
     }
 

@@ -8,6 +8,7 @@ import dev.vedette.bus.local.ToStore.BacklogState;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.MemoryClient;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.state.stats.Counter;
 import dev.vedette.wire.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -45,7 +46,7 @@ class EvictionTest {
             assertTrue(exceededBy() <= 2000, () -> "beyond the limit by " + exceededBy());
         }
         assertTrue(size() > 50, () -> "only " + size() + " keys are left");
-        assertEquals(1000 - size(), server.store.stats.evictedKeys);
+        assertEquals(1000 - size(), server.store.stats.get(Counter.EVICTED_KEYS));
     }
 
     @ParameterizedTest
@@ -201,7 +202,7 @@ class EvictionTest {
         assertEquals(185, size());
         server.advance(100);
         assertTrue(exceededBy() <= 0, () -> "beyond the limit by " + exceededBy());
-        assertTrue(server.store.stats.evictionExceededMillis > 0);
+        assertTrue(server.store.stats.get(Counter.EVICTION_EXCEEDED_MILLIS) > 0);
     }
 
     @Test
@@ -241,7 +242,7 @@ class EvictionTest {
         long backlog = server.store.instance.config.getLong("repl-backlog-size");
         server.store.dataset.replication.backlog =
                 new BacklogState(true, 1, backlog + 5_000_000, 1_000_000, Long.MAX_VALUE, 1);
-        client.command("CONFIG", "SET", "maxmemory", "" + (server.store.instance.settings.maxMemoryBytes + backlog));
+        client.command("CONFIG", "SET", "maxmemory", "" + (server.store.instance.settings().maxMemoryBytes + backlog));
         assertEquals(OK, client.command("SET", "a", "b"));
         assertEquals(5_000_000, server.store.memory.usage.notCountedBytes());
     }
@@ -263,7 +264,7 @@ class EvictionTest {
     }
 
     private long exceededBy() {
-        return server.store.memory.usage.usedBytes() - server.store.instance.settings.maxMemoryBytes;
+        return server.store.memory.usage.usedBytes() - server.store.instance.settings().maxMemoryBytes;
     }
 
     private long size() {
