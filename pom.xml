@@ -1,7 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
-         child.project.url.inherit.append.path="false">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.vedette</groupId>
   <artifactId>vedette</artifactId>
@@ -12,14 +11,9 @@
   <licenses>
     <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0</url></license>
   </licenses>
-  <url>https://vedette.dev</url>
   <developers>
     <developer><name>The Vedette maintainers</name></developer>
   </developers>
-  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
-    <url>https://vedette.dev/vedette.git</url>
-    <connection>scm:git:https://vedette.dev/vedette.git</connection>
-  </scm>
 
   <modules>
     <module>libraries/file</module>
@@ -76,6 +70,8 @@
     <vedette.io.threads>0</vedette.io.threads>
     <!-- More options for `vedette caches`, which builds the AOT caches. `make test` selects the quick training. -->
     <vedette.caches.options/>
+    <!-- The option that loads JaCoCo into the test JVMs. `make coverage` sets it. -->
+    <coverage.agent/>
     <!-- JVM flags for running Vedette on JDK 25 without warnings on stderr. The scripts in bin/ use the same list. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-modules=java.se --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</jvm.flags>
     <!-- Most test JVMs are short-lived or mostly wait, so the optimizing compiler only costs CPU. A module can clear unit.test.jit. -->
@@ -189,7 +185,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${jvm.flags} ${unit.test.jit} -XX:+UseSerialGC -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
+            <argLine>${coverage.agent} ${jvm.flags} ${unit.test.jit} -XX:+UseSerialGC -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
             <includes><include>**/*Test.java</include></includes>
             <failIfNoTests>false</failIfNoTests>
           </configuration>
@@ -197,7 +193,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${jvm.flags} ${quick.jit} -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
+            <argLine>${coverage.agent} ${jvm.flags} ${quick.jit} -Xmx2g -XX:+EnableDynamicAgentLoading -Dvedette.audit=true</argLine>
             <includes><include>**/*IT.java</include></includes>
             <environmentVariables><VEDETTE_FORCE_IO_THREADS>${vedette.io.threads}</VEDETTE_FORCE_IO_THREADS></environmentVariables>
           </configuration>
