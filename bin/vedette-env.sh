@@ -1,4 +1,4 @@
-# Sourced by the programs beside it: finds the installation and a Java 25, builds a checkout that was not built yet.
+# Sourced by the programs beside it: finds the installation and a Java 25, builds a checkout whose build is missing or outdated.
 # Sets: vedette_lib (the jars), vedette_java (the java command). No subshells on this path: each costs a start
 # milliseconds.
 
@@ -9,6 +9,8 @@ else
   vedette_dist=$vedette_home/launcher/target/dist
 fi
 vedette_lib=$vedette_dist/lib
+# Touched by every build of a checkout, and whenever the build is found current.
+vedette_stamp=$vedette_home/launcher/target/up-to-date
 
 # True when the directory $1 holds a JDK or JRE of Java 25 or newer; looks at its release file, starts nothing.
 vedette_is_java25() {
@@ -59,10 +61,29 @@ vedette_find_java() {
   return 1
 }
 
+# True if git has changed the checkout since its build was last found current. Starts no process.
+vedette_git_changed() {
+  vedette_git=$vedette_home/.git
+  # In a worktree or submodule, .git is a file that names the directory.
+  if [ -f "$vedette_git" ]; then
+    read -r vedette_line vedette_git < "$vedette_git"
+    [ "${vedette_git#/}" != "$vedette_git" ] || vedette_git=$vedette_home/$vedette_git
+  fi
+  [ -e "$vedette_git/index" ] && [ ! "$vedette_stamp" -nt "$vedette_git/index" ]
+}
+
+# True if a source is newer than the build. A deleted file shows in the time of its directory.
+vedette_outdated() {
+  vedette_built=$vedette_lib/launcher.jar
+  [ ! "$vedette_stamp" -nt "$vedette_built" ] || vedette_built=$vedette_stamp
+  [ -n "$(cd "$vedette_home" > /dev/null && find pom.xml cluster.xml ./*/pom.xml ./*/src/main ./*/*/pom.xml ./*/*/src/main \
+    launcher/src/dist -newer "${vedette_built#"$vedette_home"/}" 2> /dev/null)" ]
+}
+
 # Builds a checkout: what newcomers need of it, without checks, tests, AOT caches and archive. Progress goes to standard error, all
 # that Maven says to target/first-build.log.
 vedette_build() {
-  if [ ! -f "$vedette_home/pom.xml" ]; then
+  if [ ! -f "$vedette_home/pom.xml" ] || [ -n "${VEDETTE_NO_BUILD:-}" ]; then
     echo "No jars in $vedette_lib: this installation is not complete." >&2
     return 1
   fi
@@ -70,13 +91,19 @@ vedette_build() {
     echo "Vedette is not built yet and building it needs Maven (mvn), which is not installed." >&2
     return 1
   fi
-  echo "Vedette is not built yet; building it (once, in about half a minute, plus Maven's downloads)." >&2
   mkdir -p "$vedette_home/target" || return 1
-  # Concurrent first starts build only once.
+  # Concurrent starts build only once. The Makefile holds this lock while it builds or tests.
   if command -v flock > /dev/null; then
-    exec 9> "$vedette_home/target/first-build.lock"
-    flock 9
-    [ ! -f "$vedette_lib/launcher.jar" ] || return 0
+    exec 9< "$vedette_home"
+    flock -n 9 || { echo "Waiting for another build or test run in this checkout." >&2; flock 9; }
+  fi
+  if [ -f "$vedette_lib/launcher.jar" ]; then
+    vedette_outdated || return 0
+    echo "The sources have changed; rebuilding Vedette. Set VEDETTE_NO_BUILD=1 to prevent rebuilds." >&2
+    # Maven would keep deleted resources and jars, and the JVM would load old classes from the AOT caches.
+    rm -rf "$vedette_dist" "$vedette_home"/*/target/classes "$vedette_home"/*/*/target/classes
+  else
+    echo "Vedette is not built yet; building it (once, in about half a minute, plus Maven's downloads)." >&2
   fi
   # Maven compiles in its own JVM if that is a JDK 25, which is much faster than one javac per module.
   [ ! -x "${vedette_java}c" ] || export JAVA_HOME="${vedette_java%/bin/java}"
@@ -119,9 +146,28 @@ vedette_make_cache() {
   (nice -n 19 "$vedette_bin/vedette" caches --together 1 "$1" < /dev/null > "$vedette_lib/aot/log" 2>&1 &)
 }
 
+# Builds if necessary. Comparing the sources takes about 20 ms, so only the demo always does; the others do after a git command.
+vedette_update() {
+  if [ ! -f "$vedette_lib/launcher.jar" ]; then
+    (vedette_build)
+  elif [ "$vedette_dist" = "$vedette_home" ] || [ -n "${VEDETTE_NO_BUILD:-}" ]; then
+    return 0
+  elif [ "$1" != demo ] && ! vedette_git_changed; then
+    return 0
+  elif ! vedette_outdated; then
+    touch "$vedette_stamp" 2> /dev/null || true
+  elif [ -w "$vedette_lib" ] && [ -x "${vedette_java}c" ] && command -v mvn > /dev/null; then
+    (vedette_build)
+  else
+    echo "Warning: this build is older than its sources. Rebuilding needs a JDK, Maven and write access; run 'make build'." >&2
+  fi
+}
+
 vedette_find_java || exit 1
-if [ ! -f "$vedette_lib/launcher.jar" ] && [ -z "${vedette_only_java:-}" ]; then
-  (vedette_build) || exit 1
+if [ -z "${vedette_only_java:-}" ]; then
+  vedette_update "${1:-}" || exit 1
+  # Child processes, such as the demo's servers, run the same build.
+  export VEDETTE_NO_BUILD=1
 fi
 
 # The JVM names files by the locale. Where that knows ASCII only (services, cron, containers) it is given characters, and

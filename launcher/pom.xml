@@ -114,6 +114,16 @@
           </execution>
         </executions>
       </plugin>
+      <!-- bin/ compares the sources with this file, because a jar whose content is unchanged keeps its time. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>up-to-date</id><phase>package</phase><goals><goal>exec</goal></goals>
+            <configuration><executable>touch</executable><commandlineArgs>target/up-to-date</commandlineArgs></configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
     <finalName>launcher</finalName>
   </build>
