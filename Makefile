@@ -1,5 +1,9 @@
 # `make help` lists the targets. Maven runs on the JDK that scripts/jdk25.sh finds, because the formatter must parse Java 25.
-MAVEN_ENV = JAVA_HOME="$$(scripts/jdk25.sh)" \
+TOOLS = . scripts/tools-env.sh &&
+NEED = scripts/needs.sh require
+# The programs in bin/ do not rebuild the checkout during such a command: its children skip that, and others wait for the lock.
+KEEP_BUILD := $(if $(shell command -v flock 2> /dev/null),flock -s -o .) env VEDETTE_NO_BUILD=1
+MAVEN_ENV = $(TOOLS) $(KEEP_BUILD) JAVA_HOME="$$(scripts/jdk25.sh)" \
 	MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=256m --sun-misc-unsafe-memory-access=allow $$MAVEN_OPTS"
 MVN = $(MAVEN_ENV) mvn -B -ntp
 # `make test` runs these random tests with their first seeds only.
@@ -14,7 +18,7 @@ SIM_SEEDS = $(if $(SEED),-Dvedette.sim.seed=$(SEED),-Dvedette.sim.first=$(FIRST_
 .PHONY: test-jobs test-drill test-resharding test-cluster test-control-plane test-embedded-soak test-checker test-history
 .PHONY: test-load jars release packaging-tools test-image test-release test-upgrade
 .PHONY: help tools lint check test-one build packages image test-packages test-kubernetes test test-peers screenshots test-hosts test-model try-alerts sim demo clean
-.PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times
+.PHONY: bench format sim-controller sim-migration test-history-round test-long test-power-cuts test-times coverage
 
 ##@ Start here
 
@@ -24,18 +28,23 @@ build: ## Build launcher/target/dist, the archive and the AOT caches.
 demo: ## Run a master, two replicas, three sentinels and the console until Ctrl-C.
 	bin/vedette demo
 
-check: lint test-checker ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
+check: ## Check the format, lint and run the unit tests. Needs neither root nor network after `make tools`.
+	@rm -f target/not-run
+	@$(MAKE) --no-print-directory lint test-checker
 	$(MVN) -T 2 test -DexcludedGroups=mutation \
 		-Dvedette.sim.seeds=1000 -Dvedette.cuts=100 -Dvedette.calls=10 -Dvedette.divergence.commands=10000
+	@scripts/needs.sh report
 
 test-one: ## Run one test class or method: T=TranscriptTest, T='DemoIT#method'. ARGS passes Maven options.
 	@$(MAVEN_ENV) scripts/test-one.sh '$(T)' $(ARGS)
 
-test: tools ## Run all that CI requires: every check and test, with one short round of the fault tests.
+test: tools ## Run every check and test that this machine can, with one short round of the fault tests, and list the others.
+	@rm -f target/not-run
 	@$(MAKE) --no-print-directory lint test-checker
-	$(MVN) -T 2 verify -Dvedette.caches.options=--quick $(SHORT_ROUNDS) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS))
+	$(MVN) -T 2 verify -Dvedette.caches.options=--quick $(SHORT_ROUNDS) $(if $(IO_THREADS),-Dvedette.io.threads=$(IO_THREADS)) \
+		$$($(NEED) linux 'the integration tests' || echo -DskipITs)
 	@$(MAKE) --no-print-directory test-history-round test-times
-	@[ "$$(id -u)" = 0 ] || echo "NOT RUN: the tests that mount file systems or create network namespaces. They need root." >&2
+	@scripts/needs.sh report
 
 ##@ Development
 
@@ -43,29 +52,33 @@ help: ## List the targets.
 	@awk -F ':.*## ' '/^##@ / { printf "%s%s\n", groups++ ? "\n" : "", substr($$0, 5) } \
 		/^[a-z%-]+:.*## / { printf "  %-20s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-tools: ## List the missing linters and test tools, then install them.
+tools: ## Install the missing linters and test tools, as far as this user can.
 	@scripts/install-test-tools.sh
 
 format: ## Format all Java sources.
 	$(MVN) spotless:apply
 
 lint: ## Lint and type-check the Python, shell and JavaScript files and the workflow.
-	@. scripts/tools-env.sh && scripts/lint/lint.py
+	@$(TOOLS) if $(NEED) python 'make lint'; then scripts/lint/lint.py; fi
 
 test-checker: ## Unit-test the history checker and the benchmark suite.
-	python3 -m unittest discover -s bench
+	@$(TOOLS) if $(NEED) python 'make test-checker'; then python3 -m unittest discover -s bench; fi
 
 test-cluster: ## Run only the cluster-mode tests: redis-cli --cluster, Redis's replies, four client libraries, failovers; 5 min.
 	@$(MAKE) test-one T=ClusterRepliesIT,RedisCliIT,ClusterClientsIT,ClusterFailoverIT
 
 test-peers: ## Compare with Redis 8.8 and Valkey 9.1, which micromamba installs; 3 min. SEED=42 varies the writes.
+	@rm -f target/not-run
 	$(MAVEN_ENV) scripts/with-peers.sh mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test='*Live' \
 		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SEED),-Dvedette.peers.seed=$(SEED))
+	@scripts/needs.sh report
 
 test-history-round:
-	@if unshare --net --mount nft add table inet probe 2> /dev/null; then \
-		bench/check_history.py --kinds quorum --cases partition,kill-master --rounds 1; \
-	else echo "NOT RUN: the history checker, which needs root, network namespaces and nftables." >&2; fi
+	@$(TOOLS) if $(NEED) namespaces 'the history checker' && $(NEED) python 'the history checker'; then \
+		$(KEEP_BUILD) bench/check_history.py --kinds quorum --cases partition,kill-master --rounds 1; fi
+
+coverage: ## Run the Java tests, or only T=Class,Class, and write a JaCoCo report to target/coverage.
+	@$(MAVEN_ENV) scripts/coverage.sh '$(T)' $(SHORT_ROUNDS) $(ARGS)
 
 test-times: ## List the 25 slowest test classes of the last run.
 	@find . -path '*/target/*-reports/*.txt' -exec sed -En 's/^Tests run.*Time elapsed: ([0-9.]+) s.* in (.*)/\1 s \2/p' {} + \
@@ -76,8 +89,7 @@ try-alerts: ## Check that each Prometheus alert rule fires. Needs Prometheus; 2 
 	examples/monitoring/try-alerts.py $(ARGS)
 
 screenshots: ## Regenerate the console's screenshots for the README and the manual; 3 min.
-	$(MAVEN_ENV) mvn -B -ntp -q -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ManualScreenshots \
-		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+	@$(MAKE) test-one T=ManualScreenshots
 
 clean: ## Delete the build output.
 	$(MVN) clean
@@ -92,7 +104,7 @@ test-long: ## Run all targets of this group but test-release with new seeds, eve
 		test-jobs test-load test-embedded-soak test-hosts test-upgrade test-packages test-image test-kubernetes
 
 test-history: ## Check client histories under faults, for Redis and quorum mode. Needs root; 1 h. ARGS="--rounds 1 --cases partition".
-	bench/check_history.py $(ARGS)
+	$(TOOLS) bench/check_history.py $(ARGS)
 
 sim: ## Run the Sentinel simulation: 10,000 new seeds, or one with a transcript (SEED=42).
 	$(PRINT_SEEDS)
@@ -120,8 +132,7 @@ test-control-plane: ## Check the Raft log's size over 100,000 changes, and the c
 	@$(MAKE) test-one T=ControlTrafficIT ARGS=-Dvedette.cluster.nodes=1000
 
 test-resharding: ## Slot migrations with killed nodes, a 500 MB key, TLS and a write quorum; Hazelcast discovery; 3 min.
-	$(MAVEN_ENV) mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=ReshardingFaults \
-		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+	@$(MAKE) test-one T=ReshardingFaults
 
 test-drill: ## Rehearse the runbook three times on a quorum group and on a cluster. Needs root for the full disk; 15 min. SEED=42 sets the order.
 	$(PRINT_SEEDS)
@@ -133,20 +144,19 @@ test-jobs: ## Run Lettuce, BullMQ and Celery job queues through failovers and ro
 	@$(MAKE) test-one T=JobQueuesIT ARGS=-Dvedette.jobs.long=true
 
 test-load: ## Check that ten minutes of saturating load cause no failover, in a quorum group and in a cluster; 22 min.
-	$(MAVEN_ENV) mvn -B -ntp -Dquick -pl system-tests -am verify -Dtest=none -Dit.test=HeavyLoad \
-		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+	@$(MAKE) test-one T=HeavyLoad
 
 test-embedded-soak: ## 500 embedded starts and stops without leaks, then 100 rounds of kill, partition and heal; 7 min.
 	@$(MAKE) test-one T=LeakSoakIT ARGS=-Dvedette.soak.starts=500
 	@$(MAKE) test-one T=FailoverSoakIT ARGS=-Dvedette.soak.rounds=100
 
 test-hosts: ## Test network partitions between three simulated hosts. Needs root and an idle machine; 3 min.
-	@$(MAKE) test-one T=ThreeHostsIT ARGS=-Dvedette.hosts=yes
+	@$(MAKE) test-one T=ThreeHosts
 
 test-upgrade: jars ## Upgrade a deployment under writes, in each mode, from 44afb3a and ece5beb (or FROM=commit) to this checkout.
 	for commit in $(or $(FROM),44afb3a ece5beb); do $(MAVEN_ENV) scripts/test-upgrade.sh $$commit || exit; done
 
-PACKAGING_TEST = . scripts/tools-env.sh && cd packaging/tests && python3 -m unittest -v $(ARGS)
+PACKAGING_TEST = $(TOOLS) cd packaging/tests && python3 -m unittest -v $(ARGS)
 
 test-packages: packaging-tools packages ## Test the Debian package and vedette-takeover in systemd-nspawn. Needs root. ARGS="-k name".
 	$(PACKAGING_TEST) test_package test_takeover
@@ -162,9 +172,9 @@ test-release: packaging-tools ## Check the newest release, and run its demo on a
 
 ##@ Packaging
 
-# The packages contain no AOT caches of the build machine.
+# The packages contain no AOT caches of the build machine. The quick profile deletes those of the previous jars.
 jars:
-	$(MVN) -T 2 -DskipTests -P '!distribution' -pl launcher -am package
+	$(MVN) -T 2 -DskipTests -P '!distribution,quick' -pl launcher -am package
 
 packages: jars ## Build the archive and a Debian package. JDK=/path selects another architecture's runtime.
 	packaging/deb.sh $(JDK)
@@ -173,7 +183,7 @@ image: jars ## Build a container image. BASE=image selects the base; BASE=mmdebs
 	BASE=$(BASE) TAG=$(TAG) packaging/image.sh
 
 release: ## Build all packages of the current commit, with checksums and SBOMs, in target/release. VERSION=1.2.3, BASE=image.
-	. scripts/tools-env.sh && $(MAVEN_ENV) BASE=$(BASE) packaging/release.sh $(VERSION)
+	$(MAVEN_ENV) BASE=$(BASE) packaging/release.sh $(VERSION)
 
 packaging-tools: ## Install the tools for the release and the packaging tests. Needs root.
 	@packaging/install-tools.sh

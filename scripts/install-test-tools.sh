@@ -1,64 +1,82 @@
 #!/bin/sh
-# Installs the missing tools that the linters and tests need, after listing them. With --dry-run, it only lists them.
-# Debian packages need root. The other tools go into the user's cache directory.
-set -eu
-cd "$(dirname "$0")/.."
+# Installs as many of the missing linters and test tools as it can: Debian packages as root, and the rest into the user's
+# cache directory. With --dry-run, it only lists them. It installs no server package, and starts or stops no service.
+# A tool that cannot be installed is not an error, because scripts/needs.sh reports the checks that needed it.
+set -u
+cd "$(dirname "$0")/.." || exit
 . scripts/tools-env.sh
 
-missing=
-for pair in make:make redis-server:redis-server redis-sentinel:redis-sentinel redis-cli:redis-tools redis-check-rdb:redis-tools \
-    chromium:chromium chromedriver:chromium-driver node:nodejs npm:npm openssl:openssl ip:iproute2 nft:nftables \
-    python3:python3 flake8:flake8 mypy:mypy shellcheck:shellcheck promtool:prometheus; do
-  PATH=$PATH:/usr/sbin:/sbin command -v "${pair%%:*}" > /dev/null || missing="$missing ${pair##*:}"
-done
-# The examples of the JUnit extension are also built on JDK 17.
-[ -n "${JAVA17_HOME:-}" ] || ls /usr/lib/jvm/*-17-*/bin/javac > /dev/null 2>&1 || missing="$missing openjdk-17-jdk-headless"
-need_npm=
-[ -d "$VEDETTE_TOOLS/npm" ] || need_npm=yes
-need_actionlint=
-command -v actionlint > /dev/null || need_actionlint=yes
-[ -n "$missing$need_npm$need_actionlint" ] || exit 0
+lacks() {
+  ! scripts/needs.sh has "$1"
+}
 
-echo "These test tools will be installed:"
-[ -z "$missing" ] || echo "  with apt-get, system-wide:$missing"
-[ -z "$need_npm" ] || echo "  with npm, in $VEDETTE_TOOLS: eslint, typescript and the rest of scripts/lint/package.json"
-[ -z "$need_actionlint" ] || echo "  with micromamba, from conda-forge, in $VEDETTE_TOOLS: actionlint"
-[ "${1:-}" != --dry-run ] || exit 0
-
-if [ -n "$missing" ] && { [ "$(id -u)" != 0 ] || ! command -v apt-get > /dev/null; }; then
-  echo "Nothing was installed, because that needs root on Debian. Install these packages first:$missing" >&2
-  exit 1
-fi
-if [ -n "$need_actionlint" ] && ! command -v micromamba > /dev/null; then
-  echo "Nothing was installed, because micromamba is missing. Put either actionlint or micromamba on PATH." >&2
-  exit 1
+if [ "${1:-}" = --dry-run ]; then
+  for need in redis browser node openssl python jdk17 promtool flake8 mypy shellcheck actionlint eslint; do
+    ! lacks $need || echo "Missing: $need"
+  done
+  exit 0
 fi
 
-if [ -n "$missing" ]; then
-  # The packages would start services on ports that the tests want.
-  policy=/usr/sbin/policy-rc.d
-  made_policy=
-  if [ ! -e $policy ]; then
-    printf '#!/bin/sh\nexit 101\n' > $policy
-    chmod +x $policy
-    made_policy=yes
+if [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
+  missing=
+  for pair in make:make redis-server:redis-tools chromium:chromium chromedriver:chromium-driver node:nodejs npm:npm \
+      openssl:openssl ip:iproute2 nft:nftables mkfs.ext4:e2fsprogs python3:python3 flake8:flake8 mypy:mypy \
+      shellcheck:shellcheck; do
+    command -v "${pair%%:*}" > /dev/null || missing="$missing ${pair##*:}"
+  done
+  ! lacks jdk17 || missing="$missing openjdk-17-jdk-headless"
+  if [ -n "$missing" ]; then
+    echo "Installing with apt-get, system-wide:$missing"
+    # An upgraded package, or needrestart, would restart the user's services.
+    export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
+    install="apt-get install -y -q --no-install-recommends --no-upgrade --no-remove"
+    apt-get update -q
+    $install $missing || for package in $missing; do $install "$package"; done
+    . scripts/tools-env.sh
   fi
-  trap '[ -z "$made_policy" ] || rm -f $policy' EXIT
-
-  export DEBIAN_FRONTEND=noninteractive
-  # shellcheck disable=SC2086 # a list of words
-  apt-get install -y -q --no-install-recommends $missing \
-    || { apt-get update -q && apt-get install -y -q --no-install-recommends $missing; }
+  # Debian's server packages add only a service, and these names for a program of redis-tools.
+  if ! command -v redis-server > /dev/null && [ -x /usr/bin/redis-check-rdb ]; then
+    ln -s /usr/bin/redis-check-rdb /usr/local/bin/redis-server
+    ln -s /usr/bin/redis-check-rdb /usr/local/bin/redis-sentinel
+  fi
 fi
 
-if [ -n "$need_npm" ]; then
+mkdir -p "$VEDETTE_TOOLS/bin" || exit 0
+if ! command -v redis-sentinel > /dev/null && server=$(command -v redis-server); then
+  ln -sf "$server" "$VEDETTE_TOOLS/bin/redis-sentinel"
+fi
+
+# Debian has promtool only in the package of the Prometheus service, so it is extracted from there.
+if lacks promtool && command -v apt-get > /dev/null; then
+  (cd "$VEDETTE_TOOLS" && { apt-get download -q prometheus || { apt-get update -q && apt-get download -q prometheus; }; } \
+    && dpkg-deb --fsys-tarfile prometheus_*.deb | tar -x --strip-components=2 ./usr/bin/promtool)
+  rm -f "$VEDETTE_TOOLS"/prometheus_*.deb
+fi
+
+# Usage: from_conda NEED PACKAGE [PROGRAM...]
+from_conda() {
+  lacks "$1" && conda_install "$2" || return 0
+  shift 2
+  for program; do
+    ln -sf "$prefix/bin/$program" "$VEDETTE_TOOLS/bin"
+  done
+}
+
+from_conda redis redis-server=7.0 redis-server redis-sentinel redis-cli redis-benchmark redis-check-rdb redis-check-aof
+from_conda python python=3.11 python3
+from_conda node nodejs=20 node npm
+from_conda openssl openssl=3 openssl
+from_conda jdk17 openjdk=17
+for linter in flake8 mypy shellcheck actionlint; do
+  from_conda $linter $linter $linter
+done
+
+if [ ! -d "$VEDETTE_TOOLS/npm" ] && ! lacks node; then
+  echo "Installing the packages of scripts/lint/package.json in $VEDETTE_TOOLS/npm"
   # Renamed when complete, so that an interrupted installation is repeated.
   mkdir -p "$VEDETTE_TOOLS/npm.new"
   cp scripts/lint/package.json scripts/lint/package-lock.json "$VEDETTE_TOOLS/npm.new"
-  (cd "$VEDETTE_TOOLS/npm.new" && npm ci --ignore-scripts --omit=optional --no-audit --no-fund)
-  mv "$VEDETTE_TOOLS/npm.new" "$VEDETTE_TOOLS/npm"
+  (cd "$VEDETTE_TOOLS/npm.new" && npm ci --ignore-scripts --omit=optional --no-audit --no-fund) \
+    && mv "$VEDETTE_TOOLS/npm.new" "$VEDETTE_TOOLS/npm"
 fi
-
-if [ -n "$need_actionlint" ]; then
-  micromamba create --quiet --yes --prefix "$VEDETTE_TOOLS/conda" --channel conda-forge actionlint
-fi
+exit 0

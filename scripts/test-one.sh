@@ -11,7 +11,7 @@ modules=$(find . -name target -prune -o -path '*/src/test/java/*' -name "$class.
   | sort -u | paste -s -d , -)
 case ${modules:+$class} in
   *Test) goal="test -Dtest=$selector" ;;
-  *IT) goal="verify -Dtest=none -Dit.test=$selector" ;;
+  ?*) goal="verify -Dtest=none -Dit.test=$selector" ;;
   *)
     echo "There is no test class '$class'. Usage: make test-one T=NameTest, T=NameIT or T='NameTest#method'" >&2
     exit 2

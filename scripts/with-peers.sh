@@ -9,19 +9,9 @@ cd "$(dirname "$0")/.."
 
 # Prints the path of a server program, after installing its package if necessary.
 server() {
-  prefix=$VEDETTE_TOOLS/$1-$2
-  if [ ! -e "$prefix/installed" ]; then
-    if ! command -v micromamba > /dev/null; then
-      echo "Cannot install $1 $2, because micromamba is missing. Install micromamba, or set REDIS8 and VALKEY9." >&2
-      exit 69
-    fi
-    echo "Installing $1 $2 from conda-forge in $prefix" >&2
-    rm -rf "$prefix"
-    if ! micromamba create --quiet --yes --prefix "$prefix" --channel conda-forge "$1=$2" >&2; then
-      echo "Cannot install $1 $2 from conda-forge. Check the network, or set REDIS8 and VALKEY9." >&2
-      exit 69
-    fi
-    touch "$prefix/installed"
+  if ! conda_install "$1=$2"; then
+    echo "Cannot install $1 $2 from conda-forge. Install micromamba and check the network, or set REDIS8 and VALKEY9." >&2
+    exit 69
   fi
   echo "$prefix/bin/$1"
 }

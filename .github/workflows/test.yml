@@ -35,8 +35,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: make test
-      - run: make test-peers
+      - run: .ci/run
       - name: Keep the reports of a failed run
         if: failure()
         uses: actions/upload-artifact@v4

@@ -18,7 +18,6 @@ SKIPPED_ANYWHERE = {".git", "target", "node_modules", "__pycache__"}
 SKIPPED_AT_ROOT = {"demo", "tutorial", ".idea", ".vscode", ".venv"}
 SUFFIXES = {".py": "python", ".sh": "shell", ".bash": "shell", ".js": "javascript", ".mjs": "javascript", ".cjs": "javascript"}
 INTERPRETERS = {rb"python[\d.]*": "python", rb"(ba|da)?sh": "shell", rb"node": "javascript"}
-TOOLS = ["flake8", "mypy", "shellcheck", "eslint", "tsc", "actionlint"]
 
 
 def language(path: Path) -> str:
@@ -67,14 +66,19 @@ def write_tsconfig(paths: list[str], modules: Path) -> str:
     return str(project)
 
 
+def available(tool: str) -> bool:
+    """Returns whether the tool is installed. If it is not, its check is listed as not run."""
+    return subprocess.run(["scripts/needs.sh", "require", tool, "make lint"]).returncode == 0
+
+
 def check(command: list[str], paths: list[str]) -> bool:
     """Runs a tool on the files, if there are any, and returns whether it passed."""
-    return not paths or subprocess.run(command + paths).returncode == 0
+    return not paths or not available(command[0]) or subprocess.run(command + paths).returncode == 0
 
 
 def check_javascript_types(paths: list[str], modules: Path) -> bool:
     """Runs tsc. It also reports errors in the exempt files that `paths` import; those are ignored."""
-    if not paths:
+    if not paths or not available("tsc"):
         return True
     result = subprocess.run(["tsc", "--pretty", "false", "--project", write_tsconfig(paths, modules)],
                             stdout=subprocess.PIPE, text=True)
@@ -88,9 +92,6 @@ def check_javascript_types(paths: list[str], modules: Path) -> bool:
 
 def main() -> None:
     os.chdir(ROOT)
-    missing = [tool for tool in TOOLS if not shutil.which(tool)]
-    if missing:
-        sys.exit(f"Missing linters: {', '.join(missing)}. Run `make tools` once to install them.")
     # NODE_PATH lets the ESLint configuration load its packages from outside the checkout.
     modules = next((path for path in Path(shutil.which("eslint") or "").resolve().parents if path.name == "node_modules"), ROOT)
     os.environ["NODE_PATH"] = str(modules)

@@ -1,5 +1,6 @@
 package dev.vedette.console;
 
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +44,8 @@ public final class Browser implements AutoCloseable {
     }
 
     public static Browser start(Path profile) {
-        LoggingPreferences logs = new LoggingPreferences();
+        Need.BROWSER.require();
+LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.WARNING);
         ChromeOptions options = new ChromeOptions();
         options.setBinary(onPath("chromium"));

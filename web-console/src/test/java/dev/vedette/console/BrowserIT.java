@@ -1,5 +1,7 @@
 package dev.vedette.console;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static dev.vedette.console.SimulatedCluster.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,6 +30,7 @@ import org.openqa.selenium.WebElement;
 
 /** Tests the page's live updates in a real browser, without reloading it. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Needs(Need.BROWSER)
 class BrowserIT {
 
     @TempDir

@@ -1,5 +1,7 @@
 package dev.vedette.console;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -30,6 +32,7 @@ import org.openqa.selenium.Keys;
 
 /** Tests the page with fifty servers, many alerts and a day of history. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Needs(Need.BROWSER)
 class FleetBrowserIT {
 
     private static final System.Logger LOG = System.getLogger("console");

@@ -1,5 +1,6 @@
 package dev.vedette.junit5;
 
+import dev.vedette.testkit.Need;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -79,8 +80,7 @@ class ExamplesIT {
 
     /** Returns Maven's output. The given variable and {@code DECOY_URL} name a server that must receive no connection. */
     private String build(Path source, int jdk, String variable, String... arguments) throws IOException {
-        Optional<Path> home = jdk == 17 ? jdk17() : Optional.of(Path.of(System.getProperty("java.home")));
-        assumeTrue(home.isPresent(), "No JDK 17 in /usr/lib/jvm; set JAVA17_HOME");
+        String home = jdk == 17 ? jdk17() : System.getProperty("java.home");
         Path project = directory.resolve("project");
         copy(source, project);
         List<Object> command =
@@ -94,7 +94,7 @@ class ExamplesIT {
                     .in(project)
                     .env("DECOY_URL", url)
                     .env(variable, url)
-                    .env("JAVA_HOME", home.orElseThrow().toString())
+                    .env("JAVA_HOME", home)
                     .env("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
             try (RunningProgram build = maven.start()) {
                 await().atMost(BUILD_LIMIT).until(() -> !build.isAlive());
@@ -121,17 +121,10 @@ class ExamplesIT {
                 """.formatted(repository));
     }
 
-    private static Optional<Path> jdk17() throws IOException {
-        String named = System.getenv("JAVA17_HOME");
-        Path installed = Path.of("/usr/lib/jvm");
-        if (named != null || !Files.isDirectory(installed)) {
-            return Optional.ofNullable(named).map(Path::of);
-        }
-        try (Stream<Path> homes = Files.list(installed)) {
-            return homes.filter(home -> home.toString().contains("-17-") && Files.exists(home.resolve("bin/javac")))
-                    .findFirst();
-        }
-    }
+    private static String jdk17() {
+Need.JDK17.require();
+return System.getenv("JAVA17_HOME");
+}
 
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {

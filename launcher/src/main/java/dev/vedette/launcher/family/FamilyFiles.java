@@ -118,7 +118,8 @@ final class FamilyFiles {
             // Deployments that start at the same time see the same free ports, so each begins its search elsewhere.
             int first = FIRST_CLUSTER_PORT
                     + CLUSTER_PORT_STEP * Math.floorMod(plan.masterPort() - FamilyPlan.DEFAULT_MASTER_PORT + i, ranges);
-            if (IntStream.range(first, first + count).noneMatch(FamilyPlan::isTaken)) {
+            boolean leftToOthers = first == FIRST_CLUSTER_PORT && plan.masterPort() != FamilyPlan.DEFAULT_MASTER_PORT;
+if (!leftToOthers && IntStream.range(first, first + count).noneMatch(FamilyPlan::isTaken)) {
                 return first;
             }
         }

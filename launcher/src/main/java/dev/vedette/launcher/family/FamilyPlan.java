@@ -43,7 +43,7 @@ public record FamilyPlan(
 
     private static final int PORT_MAX = 65535;
     private static final int FREE_PORT_MIN = 20_000;
-    private static final int FREE_PORT_MAX = 30_000; // Below the ephemeral port range.
+    private static final int FREE_PORT_MAX = DEFAULT_SENTINEL_PORT; // Also below the ephemeral port range.
     private static final int FREE_PORT_TRIES = 200;
 
     /** Validates the numbers, and throws an {@link IllegalArgumentException} that names the one out of range. */

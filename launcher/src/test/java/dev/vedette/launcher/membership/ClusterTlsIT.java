@@ -1,5 +1,7 @@
 package dev.vedette.launcher.membership;
 
+import org.junit.jupiter.api.BeforeEach;
+import dev.vedette.testkit.Checkout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -38,7 +40,12 @@ class ClusterTlsIT {
 
     private final List<ClusterMember> members = new ArrayList<>();
 
-    @AfterEach
+    @BeforeEach
+void writeClusterConfig() throws IOException {
+Checkout.clusterConfig(directory, "tls-" + ProcessHandle.current().pid());
+}
+
+@AfterEach
     void leave() throws Exception {
         for (ClusterMember member : members) {
             member.leave().toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
@@ -59,10 +66,7 @@ class ClusterTlsIT {
     /** Joins a member with these TLS files, and returns the list that collects the votes it receives. */
     private List<BallotCast> joined(Map<ClusterKeyFile, String> files) throws Exception {
         Path file = directory.resolve("cluster.xml");
-        Files.writeString(
-                file,
-                Files.readString(Path.of("..", "cluster.xml"))
-                        .replace(">vedette<", ">tls-" + ProcessHandle.current().pid() + "<"));
+        
         NodeLog log = new NodeLog("member");
         log.writeTo(directory.resolve("log"));
         ClusterMember member = ClusterMember.join(

@@ -1,5 +1,6 @@
 package dev.vedette.keyspace;
 
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -16,7 +17,7 @@ class NativeMemoryTest {
 
     @Test
     void promisesOnlyWhatIsWrittenTo() throws IOException {
-        assumeTrue(Files.isReadable(STATUS), "the system tells by /proc what it has promised");
+        Need.LINUX.require();
         long before = promisedBytes();
         NativeMemory range = NativeMemory.reserve(32L << 30);
         assertTrue(range.bytes() >= 64 << 20);

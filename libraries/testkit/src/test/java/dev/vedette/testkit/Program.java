@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The tests' process runner: a command line with its directory, environment and input. Output goes to files, so a
- * process never blocks on a full pipe, and every wait is bounded by {@link Eventually#LIMIT}.
+ * process never blocks on a full pipe, and every wait is bounded by {@link Eventually#LIMIT}. Starting a program
+ * skips the test if the {@link Need} that provides it is not met; a shell script's needs must be declared.
  */
 public final class Program {
 
@@ -145,7 +146,8 @@ public final class Program {
     }
 
     private ProcessBuilder builder() throws IOException {
-        // If the tests run in the background, SIGINT is ignored, and the process would inherit that.
+        Need.of(command.getFirst()).require();
+// If the tests run in the background, SIGINT is ignored, and the process would inherit that.
         ProcessBuilder builder = new ProcessBuilder(new Program("env", "--default-signal=INT", command).command);
         String options = javaOptions;
         if (directory != null) {
@@ -153,7 +155,8 @@ public final class Program {
             options += " -Djava.io.tmpdir=" + directory.toAbsolutePath();
         }
         builder.environment().put(JAVA_OPTIONS, options);
-        builder.environment().put("VEDETTE_NO_CACHE_BUILD", "1");
+        builder.environment().put("VEDETTE_NO_BUILD", "1");
+builder.environment().put("VEDETTE_NO_CACHE_BUILD", "1");
         builder.environment().putAll(environment);
         return builder;
     }

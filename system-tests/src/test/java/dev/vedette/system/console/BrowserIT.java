@@ -1,5 +1,7 @@
 package dev.vedette.system.console;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -36,6 +38,7 @@ import org.openqa.selenium.Keys;
 /** An operator's first day: the real console, started from one sentinel of a live family. Each test builds on those before. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Needs(Need.BROWSER)
 class BrowserIT {
 
     private static final int PORT = Ports.reserve();

@@ -1,5 +1,7 @@
 package dev.vedette.system.console;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import dev.vedette.testkit.Need;
 import static dev.vedette.system.console.ConsoleClient.column;
 import static dev.vedette.system.console.ConsoleClient.id;
 import static dev.vedette.system.console.ConsoleClient.rows;
@@ -37,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes for keys, traffic and configuration, against Vedette and against Redis. */
 @ParameterizedClass
-@EnumSource(Maker.class)
+@MethodSource("makers")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // JUnit runs start() first.
 class NodeApiIT {
@@ -52,7 +54,11 @@ class NodeApiIT {
     @Parameter
     Maker maker;
 
-    @BeforeParameterizedClassInvocation
+    static List<Maker> makers() {
+return Need.REDIS.isMet() ? List.of(Maker.values()) : List.of(Maker.VEDETTE);
+}
+
+@BeforeParameterizedClassInvocation
     static void start(Maker maker, @TempDir Path home) throws Exception {
         node = Node.server(maker, home, "requirepass " + PASSWORD, "slowlog-log-slower-than 0");
         client = node.connect();

@@ -1,5 +1,7 @@
 package dev.vedette.system.console;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,6 +41,7 @@ import org.openqa.selenium.interactions.Actions;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // JUnit runs start() first.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Needs(Need.BROWSER)
 class OperatingBrowserIT {
 
     /** Without blanks, so that it is also a valid client name. */

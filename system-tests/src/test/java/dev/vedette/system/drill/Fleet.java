@@ -1,5 +1,6 @@
 package dev.vedette.system.drill;
 
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,15 +50,12 @@ final class Fleet implements AutoCloseable {
         Node node = new Node(Maker.VEDETTE, kind, directory.resolve("node" + port), port);
         tlsPorts.put(node, Ports.reserve());
         Path data = Files.createDirectories(node.file("data"));
-        if (Program.shell("mount -t tmpfs -o size=48m none $1", data).run().status() == 0) {
+        if (Need.MOUNTS.isMet()) {
+Program.shell("mount -t tmpfs -o size=48m none $1", data).output();
             mounts.add(data);
         }
         (kind == Node.Kind.SERVER ? servers : sentinels).add(node);
         return node;
-    }
-
-    boolean canFillDisks() {
-        return mounts.size() == tlsPorts.size();
     }
 
     /** Starts the node with an empty disk and a new configuration file. */

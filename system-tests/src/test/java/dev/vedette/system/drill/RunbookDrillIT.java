@@ -1,5 +1,7 @@
 package dev.vedette.system.drill;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Each round has every operation once, in seeded order. {@code make test} runs one round, and {@code make test-drill} more. */
 @Isolated("up to seven processes with TLS; a starved one would count as failed")
+@Needs({Need.REDIS, Need.BASH})
 class RunbookDrillIT {
 
     private static final long SEED = Long.getLong("vedette.drill.seed", 1);
@@ -46,7 +49,7 @@ class RunbookDrillIT {
             Drill drill = new Drill(fleet, mode.apply(fleet), ledger, new Random(SEED));
             drill.procedures().create();
             drill.awaitHealthy();
-            for (Drill.Operation operation : schedule(fleet.canFillDisks())) {
+            for (Drill.Operation operation : schedule(Need.MOUNTS.isMet())) {
                 long startNanos = System.nanoTime();
                 int writes = assertDoesNotThrow(
                         () -> {
@@ -57,9 +60,6 @@ class RunbookDrillIT {
                 System.out.printf(
                         "%s: %.1f s, %d writes verified%n", operation, (System.nanoTime() - startNanos) / 1e9, writes);
             }
-            assumeTrue(
-                    fleet.canFillDisks(),
-                    "the full disk was left out, because this machine does not allow mounting a tmpfs");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.vedette.system.interop;
 
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +45,10 @@ class TreeIT {
     @MethodSource("seeds")
     void allAreTheSameInTheEnd(long seed) throws Exception {
         TreePlan plan = TreePlan.of(seed);
-        try (Tree tree = new Tree(servers, plan.makers(), seed)) {
+        if (plan.makers().contains(Maker.REDIS)) {
+Need.REDIS.require();
+}
+try (Tree tree = new Tree(servers, plan.makers(), seed)) {
             for (TreePlan.Step step : plan.steps()) {
                 tree.take(step);
             }

@@ -1,5 +1,7 @@
 package dev.vedette.system.manual;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,7 +56,8 @@ class ManualCommandsIT {
     }
 
     @Test
-    void readme() throws Exception {
+    @Needs(Need.REDIS)
+void readme() throws Exception {
         FamilyPlan ports = FamilyPlan.onFreePorts(directory, 2, 3);
         int master = ports.masterPort();
         // The longer timeout prevents a spurious failover on a busy machine.
@@ -67,7 +70,8 @@ class ManualCommandsIT {
     }
 
     @Test
-    void tutorial() throws Exception {
+    @Needs(Need.REDIS)
+void tutorial() throws Exception {
         play(
                 "docs/getting-started/tutorial.md",
                 Map.of(6379, Ports.reserve(), 6380, Ports.reserve(), 6381, Ports.reserve(), 26379, Ports.reserve()),

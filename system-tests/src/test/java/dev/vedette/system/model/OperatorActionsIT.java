@@ -1,5 +1,7 @@
 package dev.vedette.system.model;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -99,9 +101,10 @@ class OperatorActionsIT {
 
     /** Reports a skipped test if the sequences had to leave out full disks. */
     @Test
-    void disksCanBeFilled() throws IOException {
+    @Needs(Need.MOUNTS)
+void disksCanBeFilled() throws IOException {
         try (Host host = Host.create(directory)) {
-            assumeTrue(host.canFill(), "mounting a tmpfs is not permitted, so the sequences skip full disks");
+            assertTrue(host.canFill());
             host.fill();
             assertTrue(host.isFull());
         }

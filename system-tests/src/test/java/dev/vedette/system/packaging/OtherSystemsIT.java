@@ -1,5 +1,7 @@
 package dev.vedette.system.packaging;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Everything starts where there is no /proc and no native transport, as on a Mac: here both are hidden. An installation
  * without Netty's libraries runs in a mount namespace of its own, which takes root.
  */
+@Needs(Need.MOUNTS)
 class OtherSystemsIT {
 
     @TempDir
@@ -32,7 +35,6 @@ class OtherSystemsIT {
 
     @BeforeEach
     void install() throws IOException {
-        assumeTrue(System.getProperty("user.name").equals("root"), "hiding /proc takes root");
         Path bin = Files.createDirectories(directory.resolve("installation/bin"));
         for (String program : List.of("vedette-env.sh", "vedette-server", "vedette-sentinel", "vedette-console")) {
             Files.copy(Checkout.bin(program), bin.resolve(program));

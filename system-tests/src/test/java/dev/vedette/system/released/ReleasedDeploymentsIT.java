@@ -1,5 +1,7 @@
 package dev.vedette.system.released;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.testkit.Eventually;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts stopped deployments from their state files, copy files, Raft logs and snapshots. The logs contain the nodes'
  * addresses, so the ports are fixed. They are below the ephemeral range.
  */
+@Needs(Need.REDIS)
 class ReleasedDeploymentsIT {
 
     private static final List<Integer> CLUSTER = List.of(12371, 12372, 12373);

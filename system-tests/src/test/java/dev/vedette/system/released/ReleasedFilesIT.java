@@ -1,5 +1,7 @@
 package dev.vedette.system.released;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -109,7 +111,8 @@ class ReleasedFilesIT {
     }
 
     @Test
-    void lostWritesAreKeptAndCanBeReapplied() throws IOException {
+    @Needs(Need.REDIS)
+void lostWritesAreKeptAndCanBeReapplied() throws IOException {
         Release.unpack("44afb3a", home);
         try (Node server = server("dbfilename none.rdb");
                 TestClient client = server.connect();

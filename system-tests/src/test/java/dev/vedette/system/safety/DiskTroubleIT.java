@@ -1,5 +1,7 @@
 package dev.vedette.system.safety;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static dev.vedette.system.safety.Commands.aofFile;
 import static dev.vedette.system.safety.Commands.assertSameData;
 import static dev.vedette.system.safety.Commands.attach;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks that are full, failing or frozen. */
+@Needs(Need.UTIL_LINUX)
 class DiskTroubleIT {
 
     private static final String MISCONF = "MISCONF Errors writing to the AOF file: ";
@@ -135,7 +138,8 @@ class DiskTroubleIT {
     }
 
     @Test
-    void aServerStartsAndServesReadsOnAFullDisk() throws Exception {
+    @Needs(Need.MOUNTS)
+void aServerStartsAndServesReadsOnAFullDisk() throws Exception {
         try (Mount disk = Mount.of(directory, "mount -t tmpfs -o size=256k none $1");
                 Servers servers = new Servers(directory)) {
             Node server = servers.start(Maker.VEDETTE, "dir " + disk.path());
@@ -162,7 +166,8 @@ class DiskTroubleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"always", "everysec"})
-    void aFrozenFileSystemDelaysWritesButNotReads(String policy) throws Exception {
+    @Needs(Need.LOOP_DEVICES)
+void aFrozenFileSystemDelaysWritesButNotReads(String policy) throws Exception {
         try (Mount disk = Mount.of(
                         directory, "truncate -s 32M $1.image; mkfs.ext4 -q $1.image; mount -o loop $1.image $1");
                 Servers servers = new Servers(directory)) {
@@ -183,11 +188,11 @@ class DiskTroubleIT {
         }
     }
 
-    /** A small file system. Mounting needs root; without it the test is reported as skipped. */
+    /** A small file system. */
     private record Mount(Path path) implements AutoCloseable {
         static Mount of(Path parent, String script) throws IOException, InterruptedException {
             Path path = Files.createDirectory(parent.resolve("disk"));
-            assumeTrue(Program.shell(script, path).run().status() == 0, "this machine does not allow: " + script);
+            Program.shell(script, path).output();
             return new Mount(path);
         }
 

@@ -1,5 +1,7 @@
 package dev.vedette.system.security;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restrictions on clients that are not on loopback. Each node runs in its own network namespace with a second address. */
+@Needs({Need.NAMESPACES, Need.REDIS})
 class RemoteClientsIT {
 
     private static final String LOCAL = "-h 127.0.0.1";
@@ -24,11 +27,6 @@ class RemoteClientsIT {
 
     @TempDir
     Path directory;
-
-    @BeforeEach
-    void requireRoot() {
-        assumeTrue(System.getProperty("user.name").equals("root"), "network namespaces need root");
-    }
 
     private RunningProgram start(String program, String config) throws Exception {
         Files.writeString(directory.resolve("node.conf"), "port 6379\n" + config);

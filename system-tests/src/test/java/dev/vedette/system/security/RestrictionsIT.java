@@ -1,5 +1,7 @@
 package dev.vedette.system.security;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static dev.vedette.system.security.Nodes.assertRefused;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
@@ -222,7 +224,7 @@ class RestrictionsIT {
     /** Linux serves all of 127.0.0.0/8 without configuration. */
     @ParameterizedTest
     @EnumSource
-    @EnabledOnOs(OS.LINUX)
+    @Needs(Need.LINUX)
     void bindAndBindSourceAddr(Kind kind) throws Exception {
         InetAddress other = InetAddress.ofLiteral("127.0.0.2");
         try (ServerSocket master = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
@@ -240,7 +242,7 @@ class RestrictionsIT {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @Needs(Need.LINUX)
     void metricsBind() throws Exception {
         int port = Ports.reserve();
         nodes.server("metrics-port " + port, "metrics-bind 127.0.0.2");
@@ -251,7 +253,7 @@ class RestrictionsIT {
 
     /** CVE-2023-45145: the socket must already have its permissions when it first appears. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @Needs(Need.LINUX)
     void unixsocketperm() throws Exception {
         Path sockets = Files.createDirectory(directory.resolve("sockets"));
         Path socket = sockets.resolve("redis.sock");

@@ -1,5 +1,7 @@
 package dev.vedette.system.security;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The TLS directives of running servers and sentinels, with OpenSSL as the client. */
-@EnabledOnOs(OS.LINUX)
+@Needs(Need.LINUX)
 class TlsRestrictionsIT {
 
     private static final String GCM = "ECDHE-RSA-AES256-GCM-SHA384";

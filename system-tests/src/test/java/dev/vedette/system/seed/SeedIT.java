@@ -1,5 +1,7 @@
 package dev.vedette.system.seed;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import java.io.IOException;
@@ -27,25 +29,29 @@ class SeedIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> redis() throws Exception {
+    @Needs(Need.REDIS)
+Stream<DynamicTest> redis() throws Exception {
         return plays((kind, number) -> Maker.REDIS);
     }
 
     /** The first server is Vedette's, the first sentinel Redis's, and so on in turn. */
     @TestFactory
-    Stream<DynamicTest> vedetteFirst() throws Exception {
+    @Needs(Need.REDIS)
+Stream<DynamicTest> vedetteFirst() throws Exception {
         return plays((kind, number) -> isEven(number) == (kind == Node.Kind.SERVER) ? Maker.VEDETTE : Maker.REDIS);
     }
 
     /** The first server is Redis's, the first sentinel Vedette's, and so on in turn. */
     @TestFactory
-    Stream<DynamicTest> redisFirst() throws Exception {
+    @Needs(Need.REDIS)
+Stream<DynamicTest> redisFirst() throws Exception {
         return plays((kind, number) -> isEven(number) == (kind == Node.Kind.SERVER) ? Maker.REDIS : Maker.VEDETTE);
     }
 
     /** Sentinels of Redis, servers of Vedette. */
     @TestFactory
-    Stream<DynamicTest> vedetteGuardedByRedis() throws Exception {
+    @Needs(Need.REDIS)
+Stream<DynamicTest> vedetteGuardedByRedis() throws Exception {
         return plays((kind, number) -> kind == Node.Kind.SERVER ? Maker.VEDETTE : Maker.REDIS)
                 .filter(test -> test.getDisplayName().startsWith("sentinel"));
     }

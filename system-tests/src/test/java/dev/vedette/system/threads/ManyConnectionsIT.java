@@ -1,5 +1,7 @@
 package dev.vedette.system.threads;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * -Dvedette.rounds=N} runs longer.
  */
 @Order(1)
+@Needs(Need.REDIS)
 class ManyConnectionsIT {
 
     private static final int WRITERS = 200;

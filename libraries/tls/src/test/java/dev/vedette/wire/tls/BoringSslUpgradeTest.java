@@ -1,5 +1,7 @@
 package dev.vedette.wire.tls;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -15,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With tls-library auto, a sentinel's connections use BoringSSL where it works, and the JDK elsewhere. */
-@EnabledOnOs(OS.LINUX)
+@Needs(Need.LINUX)
 class BoringSslUpgradeTest {
 
     @TempDir

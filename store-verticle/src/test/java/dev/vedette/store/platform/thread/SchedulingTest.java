@@ -1,5 +1,7 @@
 package dev.vedette.store.platform.thread;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@EnabledOnOs(
-        value = OS.LINUX,
-        architectures = {"amd64", "aarch64"})
+@Needs(Need.LINUX)
 class SchedulingTest {
 
     @Test
@@ -41,8 +41,8 @@ class SchedulingTest {
 
     @Test
     void whoAnswersSoonHasAShortSliceAndSoHaveItsThreads() throws Exception {
-        long before = Scheduling.sliceNanos();
-        assumeTrue(before > 0, "slices are chosen by threads from Linux 6.12 on");
+        Need.TIME_SLICES.require();
+long before = Scheduling.sliceNanos();
         List<Long> slices = new ArrayList<>();
         run(() -> {
             Scheduling.useShortTimeSlice();

@@ -1,5 +1,6 @@
 package dev.vedette.system.hosts;
 
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -26,14 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A deployment on three hosts, with network partitions of 5, 30 and 90 seconds. The tests share it because it starts slowly,
- * and each leaves it healthy.
+ * and each leaves it healthy. They need an idle machine, so only {@code make test-hosts} runs them.
  */
-@EnabledIfSystemProperty(
-        named = "vedette.hosts",
-        matches = "yes",
-        disabledReason = "needs root and an idle machine; make test-hosts and make test-long run it")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ThreeHostsIT {
+class ThreeHosts {
 
     private static final int HOSTS = 3;
 
@@ -61,13 +58,8 @@ class ThreeHostsIT {
     private static ConsoleStream console;
 
     @BeforeAll
-    @SuppressWarnings("NullAway") // abort() does not return
     static void startFamily() throws Exception {
-        try {
-            hosts = Hosts.start(HOSTS);
-        } catch (IOException e) {
-            Assumptions.abort("No hosts: this machine does not let network namespaces be made: " + e.getMessage());
-        }
+        hosts = Hosts.start(HOSTS);
         family = new HostsFamily(hosts, HOSTS, directory);
         for (int host = 1; host <= HOSTS; host++) {
             family.startNodes(host);
