@@ -1,10 +1,10 @@
 package dev.vedette.console;
 
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Program;
 import java.io.File;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class Browser implements AutoCloseable {
 
     public static Browser start(Path profile) {
         Need.BROWSER.require();
-LoggingPreferences logs = new LoggingPreferences();
+        LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.WARNING);
         ChromeOptions options = new ChromeOptions();
         options.setBinary(onPath("chromium"));

@@ -1,12 +1,12 @@
 package dev.vedette.console;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static dev.vedette.console.SimulatedCluster.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Ports;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;

@@ -1,7 +1,5 @@
 package dev.vedette.console;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -10,6 +8,8 @@ import dev.vedette.console.history.Recorder;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.wire.bus.NodeStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

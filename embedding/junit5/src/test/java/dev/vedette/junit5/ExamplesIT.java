@@ -1,12 +1,11 @@
 package dev.vedette.junit5;
 
-import dev.vedette.testkit.Need;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,9 +120,9 @@ class ExamplesIT {
     }
 
     private static String jdk17() {
-Need.JDK17.require();
-return System.getenv("JAVA17_HOME");
-}
+        Need.JDK17.require();
+        return System.getenv("JAVA17_HOME");
+    }
 
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {

@@ -119,7 +119,7 @@ final class FamilyFiles {
             int first = FIRST_CLUSTER_PORT
                     + CLUSTER_PORT_STEP * Math.floorMod(plan.masterPort() - FamilyPlan.DEFAULT_MASTER_PORT + i, ranges);
             boolean leftToOthers = first == FIRST_CLUSTER_PORT && plan.masterPort() != FamilyPlan.DEFAULT_MASTER_PORT;
-if (!leftToOthers && IntStream.range(first, first + count).noneMatch(FamilyPlan::isTaken)) {
+            if (!leftToOthers && IntStream.range(first, first + count).noneMatch(FamilyPlan::isTaken)) {
                 return first;
             }
         }

@@ -1,7 +1,5 @@
 package dev.vedette.launcher.membership;
 
-import org.junit.jupiter.api.BeforeEach;
-import dev.vedette.testkit.Checkout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,12 +9,12 @@ import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.launcher.config.ClusterKeyFile;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.OpenSslTool;
 import dev.vedette.wire.bus.BallotCast;
 import dev.vedette.wire.tls.TlsInfo;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,11 +40,11 @@ class ClusterTlsIT {
     private final List<ClusterMember> members = new ArrayList<>();
 
     @BeforeEach
-void writeClusterConfig() throws IOException {
-Checkout.clusterConfig(directory, "tls-" + ProcessHandle.current().pid());
-}
+    void writeClusterConfig() throws IOException {
+        Checkout.clusterConfig(directory, "tls-" + ProcessHandle.current().pid());
+    }
 
-@AfterEach
+    @AfterEach
     void leave() throws Exception {
         for (ClusterMember member : members) {
             member.leave().toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
@@ -66,7 +65,7 @@ Checkout.clusterConfig(directory, "tls-" + ProcessHandle.current().pid());
     /** Joins a member with these TLS files, and returns the list that collects the votes it receives. */
     private List<BallotCast> joined(Map<ClusterKeyFile, String> files) throws Exception {
         Path file = directory.resolve("cluster.xml");
-        
+
         NodeLog log = new NodeLog("member");
         log.writeTo(directory.resolve("log"));
         ClusterMember member = ClusterMember.join(

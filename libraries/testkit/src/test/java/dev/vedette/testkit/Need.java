@@ -57,7 +57,8 @@ public enum Need {
         }
         String script = Checkout.file("scripts/needs.sh").toString();
         try {
-            Process probe = new ProcessBuilder(script, "require", name().toLowerCase(Locale.ROOT), test.getSimpleName()).start();
+            Process probe = new ProcessBuilder(script, "require", name().toLowerCase(Locale.ROOT), test.getSimpleName())
+                    .start();
             String reason = new String(probe.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
             if (probe.onExit().join().exitValue() != 0) {
                 return Optional.of(reason.strip());
@@ -71,7 +72,8 @@ public enum Need {
 
     private static Class<?> callingTest() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.filter(frame -> frame.getClassName().startsWith("dev.vedette.")).toList())
+                .walk(frames -> frames.filter(frame -> frame.getClassName().startsWith("dev.vedette."))
+                        .toList())
                 .getLast()
                 .getDeclaringClass()
                 .getNestHost();

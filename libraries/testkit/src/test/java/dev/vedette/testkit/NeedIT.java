@@ -1,7 +1,6 @@
 package dev.vedette.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -21,7 +20,8 @@ class NeedIT {
                 chmod +x redis-server
                 for name in sentinel cli benchmark check-rdb check-aof; do ln -s redis-server redis-$name; done
                 """).in(scripts).output();
-        Program require = Program.of(needs, "require", "redis", "SomeIT").env("PATH", scripts + ":" + System.getenv("PATH"));
+        Program require =
+                Program.of(needs, "require", "redis", "SomeIT").env("PATH", scripts + ":" + System.getenv("PATH"));
         Program strictReport = Program.of(needs, "report").env("VEDETTE_RUN_ALL", "1");
 
         assertEquals(0, require.env("VERSION", "7.0.15").run().status());
@@ -37,7 +37,9 @@ class NeedIT {
     @Test
     void noTestIsSkippedInAnotherWay() throws IOException {
         String skips = "^import (static )?(org|net)\\..*\\.(Assumptions|Disabled|Enabled|TestAbortedException)";
-        String files = Program.shell("grep -rlE \"$1\" */src/test/java */*/src/test/java", skips).in(Checkout.file("")).output();
+        String files = Program.shell("grep -rlE \"$1\" */src/test/java */*/src/test/java", skips)
+                .in(Checkout.file(""))
+                .output();
         assertEquals("libraries/testkit/src/test/java/dev/vedette/testkit/Need.java\n", files);
     }
 }

@@ -16,7 +16,7 @@ public record OpenSslTool(Path directory) {
     /** Runs a shell command line with empty input. */
     public Result attempt(String commandLine) throws IOException, InterruptedException {
         Need.OPENSSL.require();
-Program.Result result =
+        Program.Result result =
                 Program.shell("exec 2>&1; " + commandLine).in(directory).run();
         return new Result(result.status() == 0, result.out());
     }

@@ -147,7 +147,7 @@ public final class Program {
 
     private ProcessBuilder builder() throws IOException {
         Need.of(command.getFirst()).require();
-// If the tests run in the background, SIGINT is ignored, and the process would inherit that.
+        // If the tests run in the background, SIGINT is ignored, and the process would inherit that.
         ProcessBuilder builder = new ProcessBuilder(new Program("env", "--default-signal=INT", command).command);
         String options = javaOptions;
         if (directory != null) {
@@ -156,7 +156,7 @@ public final class Program {
         }
         builder.environment().put(JAVA_OPTIONS, options);
         builder.environment().put("VEDETTE_NO_BUILD", "1");
-builder.environment().put("VEDETTE_NO_CACHE_BUILD", "1");
+        builder.environment().put("VEDETTE_NO_CACHE_BUILD", "1");
         builder.environment().putAll(environment);
         return builder;
     }

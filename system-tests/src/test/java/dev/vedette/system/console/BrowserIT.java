@@ -1,7 +1,5 @@
 package dev.vedette.system.console;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +9,8 @@ import dev.vedette.console.Browser;
 import dev.vedette.launcher.family.FamilyPlan;
 import dev.vedette.launcher.family.VedetteFamily;
 import dev.vedette.testkit.Checkout;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;

@@ -1,7 +1,5 @@
 package dev.vedette.system.console;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.vedette.testkit.Need;
 import static dev.vedette.system.console.ConsoleClient.column;
 import static dev.vedette.system.console.ConsoleClient.id;
 import static dev.vedette.system.console.ConsoleClient.rows;
@@ -13,6 +11,7 @@ import dev.vedette.console.ConsoleOptions;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import io.vertx.core.json.JsonObject;
@@ -34,7 +33,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes for keys, traffic and configuration, against Vedette and against Redis. */
@@ -55,10 +54,10 @@ class NodeApiIT {
     Maker maker;
 
     static List<Maker> makers() {
-return Need.REDIS.isMet() ? List.of(Maker.values()) : List.of(Maker.VEDETTE);
-}
+        return Need.REDIS.isMet() ? List.of(Maker.values()) : List.of(Maker.VEDETTE);
+    }
 
-@BeforeParameterizedClassInvocation
+    @BeforeParameterizedClassInvocation
     static void start(Maker maker, @TempDir Path home) throws Exception {
         node = Node.server(maker, home, "requirepass " + PASSWORD, "slowlog-log-slower-than 0");
         client = node.connect();

@@ -1,7 +1,5 @@
 package dev.vedette.system.console;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +8,8 @@ import dev.vedette.console.Browser;
 import dev.vedette.launcher.family.FamilyPlan;
 import dev.vedette.launcher.family.VedetteFamily;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;

@@ -1,6 +1,5 @@
 package dev.vedette.system.drill;
 
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
@@ -51,7 +51,7 @@ final class Fleet implements AutoCloseable {
         tlsPorts.put(node, Ports.reserve());
         Path data = Files.createDirectories(node.file("data"));
         if (Need.MOUNTS.isMet()) {
-Program.shell("mount -t tmpfs -o size=48m none $1", data).output();
+            Program.shell("mount -t tmpfs -o size=48m none $1", data).output();
             mounts.add(data);
         }
         (kind == Node.Kind.SERVER ? servers : sentinels).add(node);

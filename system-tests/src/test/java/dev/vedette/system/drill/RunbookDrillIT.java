@@ -1,11 +1,10 @@
 package dev.vedette.system.drill;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package dev.vedette.system.interop;
 
-import dev.vedette.testkit.Maker;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Servers;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -46,9 +46,9 @@ class TreeIT {
     void allAreTheSameInTheEnd(long seed) throws Exception {
         TreePlan plan = TreePlan.of(seed);
         if (plan.makers().contains(Maker.REDIS)) {
-Need.REDIS.require();
-}
-try (Tree tree = new Tree(servers, plan.makers(), seed)) {
+            Need.REDIS.require();
+        }
+        try (Tree tree = new Tree(servers, plan.makers(), seed)) {
             for (TreePlan.Step step : plan.steps()) {
                 tree.take(step);
             }

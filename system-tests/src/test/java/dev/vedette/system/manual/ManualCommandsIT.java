@@ -1,7 +1,5 @@
 package dev.vedette.system.manual;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.launcher.family.FamilyPlan;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;
@@ -57,7 +57,7 @@ class ManualCommandsIT {
 
     @Test
     @Needs(Need.REDIS)
-void readme() throws Exception {
+    void readme() throws Exception {
         FamilyPlan ports = FamilyPlan.onFreePorts(directory, 2, 3);
         int master = ports.masterPort();
         // The longer timeout prevents a spurious failover on a busy machine.
@@ -71,7 +71,7 @@ void readme() throws Exception {
 
     @Test
     @Needs(Need.REDIS)
-void tutorial() throws Exception {
+    void tutorial() throws Exception {
         play(
                 "docs/getting-started/tutorial.md",
                 Map.of(6379, Ports.reserve(), 6380, Ports.reserve(), 6381, Ports.reserve(), 26379, Ports.reserve()),

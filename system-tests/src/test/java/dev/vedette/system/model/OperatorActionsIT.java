@@ -1,11 +1,10 @@
 package dev.vedette.system.model;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -102,7 +101,7 @@ class OperatorActionsIT {
     /** Reports a skipped test if the sequences had to leave out full disks. */
     @Test
     @Needs(Need.MOUNTS)
-void disksCanBeFilled() throws IOException {
+    void disksCanBeFilled() throws IOException {
         try (Host host = Host.create(directory)) {
             assertTrue(host.canFill());
             host.fill();

@@ -1,13 +1,12 @@
 package dev.vedette.system.packaging;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.RunningProgram;

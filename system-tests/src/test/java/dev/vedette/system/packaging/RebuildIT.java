@@ -37,7 +37,9 @@ class RebuildIT {
     }
 
     private Program.Result run(String script) throws IOException {
-        return Program.shell("unset VEDETTE_NO_BUILD; export JAVA_HOME=$PWD/jdk; PATH=$JAVA_HOME/bin:$PATH; " + script).in(checkout).run();
+        return Program.shell("unset VEDETTE_NO_BUILD; export JAVA_HOME=$PWD/jdk; PATH=$JAVA_HOME/bin:$PATH; " + script)
+                .in(checkout)
+                .run();
     }
 
     @ParameterizedTest

@@ -1,13 +1,13 @@
 package dev.vedette.system.released;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.system.inprocess.InProcess;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Program;
@@ -112,7 +112,7 @@ class ReleasedFilesIT {
 
     @Test
     @Needs(Need.REDIS)
-void lostWritesAreKeptAndCanBeReapplied() throws IOException {
+    void lostWritesAreKeptAndCanBeReapplied() throws IOException {
         Release.unpack("44afb3a", home);
         try (Node server = server("dbfilename none.rdb");
                 TestClient client = server.connect();

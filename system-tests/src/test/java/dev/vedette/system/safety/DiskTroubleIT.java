@@ -1,7 +1,5 @@
 package dev.vedette.system.safety;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static dev.vedette.system.safety.Commands.aofFile;
 import static dev.vedette.system.safety.Commands.assertSameData;
 import static dev.vedette.system.safety.Commands.attach;
@@ -13,9 +11,10 @@ import static dev.vedette.system.safety.Commands.startAsReplica;
 import static dev.vedette.system.safety.Commands.stop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import dev.vedette.testkit.Servers;
@@ -139,7 +138,7 @@ class DiskTroubleIT {
 
     @Test
     @Needs(Need.MOUNTS)
-void aServerStartsAndServesReadsOnAFullDisk() throws Exception {
+    void aServerStartsAndServesReadsOnAFullDisk() throws Exception {
         try (Mount disk = Mount.of(directory, "mount -t tmpfs -o size=256k none $1");
                 Servers servers = new Servers(directory)) {
             Node server = servers.start(Maker.VEDETTE, "dir " + disk.path());
@@ -167,7 +166,7 @@ void aServerStartsAndServesReadsOnAFullDisk() throws Exception {
     @ParameterizedTest
     @ValueSource(strings = {"always", "everysec"})
     @Needs(Need.LOOP_DEVICES)
-void aFrozenFileSystemDelaysWritesButNotReads(String policy) throws Exception {
+    void aFrozenFileSystemDelaysWritesButNotReads(String policy) throws Exception {
         try (Mount disk = Mount.of(
                         directory, "truncate -s 32M $1.image; mkfs.ext4 -q $1.image; mount -o loop $1.image $1");
                 Servers servers = new Servers(directory)) {

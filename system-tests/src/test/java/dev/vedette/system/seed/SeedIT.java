@@ -1,8 +1,8 @@
 package dev.vedette.system.seed;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -30,28 +30,28 @@ class SeedIT {
 
     @TestFactory
     @Needs(Need.REDIS)
-Stream<DynamicTest> redis() throws Exception {
+    Stream<DynamicTest> redis() throws Exception {
         return plays((kind, number) -> Maker.REDIS);
     }
 
     /** The first server is Vedette's, the first sentinel Redis's, and so on in turn. */
     @TestFactory
     @Needs(Need.REDIS)
-Stream<DynamicTest> vedetteFirst() throws Exception {
+    Stream<DynamicTest> vedetteFirst() throws Exception {
         return plays((kind, number) -> isEven(number) == (kind == Node.Kind.SERVER) ? Maker.VEDETTE : Maker.REDIS);
     }
 
     /** The first server is Redis's, the first sentinel Vedette's, and so on in turn. */
     @TestFactory
     @Needs(Need.REDIS)
-Stream<DynamicTest> redisFirst() throws Exception {
+    Stream<DynamicTest> redisFirst() throws Exception {
         return plays((kind, number) -> isEven(number) == (kind == Node.Kind.SERVER) ? Maker.REDIS : Maker.VEDETTE);
     }
 
     /** Sentinels of Redis, servers of Vedette. */
     @TestFactory
     @Needs(Need.REDIS)
-Stream<DynamicTest> vedetteGuardedByRedis() throws Exception {
+    Stream<DynamicTest> vedetteGuardedByRedis() throws Exception {
         return plays((kind, number) -> kind == Node.Kind.SERVER ? Maker.VEDETTE : Maker.REDIS)
                 .filter(test -> test.getDisplayName().startsWith("sentinel"));
     }

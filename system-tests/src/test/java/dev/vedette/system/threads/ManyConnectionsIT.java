@@ -1,7 +1,5 @@
 package dev.vedette.system.threads;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.Servers;

@@ -415,6 +415,26 @@ class QuorumNodeIT {
     }
 
     @Test
+    void aCopyThatStopsFsyncingButCannotDeleteItsClaimGivesUpItsId() throws IOException {
+        try (QuorumGroup group = new QuorumGroup(directory, ON, "appendonly yes", "appendfsync always").found("one")) {
+            List.of(group.a, group.b, group.c).forEach(server -> awaitClaim(server, true));
+            String claimedId = group.c.report().copyId();
+            Path claim = claimOf(group.c);
+            Path kept = Files.move(claim, directory.resolve("claim"));
+            Files.createDirectories(claim.resolve("undeletable"));
+
+            group.c.call("CONFIG", "SET", "appendfsync", "no");
+            Eventually.match("a new copy id", () -> group.c.report().copyId(), id -> !id.equals(claimedId));
+            group.voteUntilInSync(group.a, group.b, group.c);
+            assertEquals("OK", group.a.call("SET", "k", "not fsynced on c"));
+
+            Files.move(claim, directory.resolve("obstacle"));
+            Files.move(kept, claim);
+            assertEquals(List.of(true, true, false), restartAll(group, false));
+        }
+    }
+
+    @Test
     void anAofThatCannotBeVerifiedKeepsItsCopyOnlyAfterAReboot() throws IOException {
         try (QuorumGroup group = new QuorumGroup(directory, ON, "appendonly yes", "appendfsync always").found("one")) {
             List<Server> replicas = List.of(group.b, group.c);

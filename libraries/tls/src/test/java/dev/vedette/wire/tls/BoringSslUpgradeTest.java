@@ -1,17 +1,15 @@
 package dev.vedette.wire.tls;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import io.netty.pkitesting.CertificateBuilder.Algorithm;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

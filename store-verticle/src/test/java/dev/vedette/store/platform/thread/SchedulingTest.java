@@ -1,15 +1,12 @@
 package dev.vedette.store.platform.thread;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 @Needs(Need.LINUX)
 class SchedulingTest {
@@ -42,7 +39,7 @@ class SchedulingTest {
     @Test
     void whoAnswersSoonHasAShortSliceAndSoHaveItsThreads() throws Exception {
         Need.TIME_SLICES.require();
-long before = Scheduling.sliceNanos();
+        long before = Scheduling.sliceNanos();
         List<Long> slices = new ArrayList<>();
         run(() -> {
             Scheduling.useShortTimeSlice();
