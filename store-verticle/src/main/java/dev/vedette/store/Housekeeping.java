@@ -105,7 +105,7 @@ final class Housekeeping {
     private void expire() {
         if (expiring
                 || !server.instance.settings().activeExpire
-                || server.dataset.persistence.loading
+                || server.dataset.persistence.load.isBlocking()
                 || server.clients.pauses.isActive()
                 || server.scripting.isBusy()) {
             return;

@@ -164,7 +164,7 @@ public final class StoreServer {
         latency = new LatencyMonitor(instance);
         clients = new ClientState(instance);
         dataset = new Dataset(keyspace, changes, clients, instance, stats);
-        dataset.persistence.lastSaveMillis = clock.startMillis();
+        dataset.persistence.saved(0, clock.startMillis());
         memory = new MemoryState(instance, dataset, clients.registry, stats);
         config.onChange(
                 changed -> {
@@ -458,7 +458,7 @@ public final class StoreServer {
 
     /** Returns the replication position for a dump taken now, or null if the server takes no part in replication. */
     private static @Nullable ReplicationPoint point(Dataset dataset, MasterConnection master) {
-        if (!dataset.replication.streamKept) {
+        if (!dataset.replication.isStreamKept()) {
             return null;
         }
         int database = dataset.replication.isReplica() ? master.database() : Math.max(0, dataset.changes.selected());

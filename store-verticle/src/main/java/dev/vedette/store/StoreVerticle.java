@@ -115,7 +115,7 @@ public final class StoreVerticle extends VerticleBase {
         } catch (FatalConfigException e) {
             return Future.failedFuture(e);
         }
-        made.memory.outOfMemory = process::outOfMemory;
+        made.memory.onOutOfMemory(process::outOfMemory);
         server = made;
         // The replication verticle was deployed before the TLS settings were loaded.
         made.settingsFeed.start(made.instance.clock);
@@ -362,7 +362,7 @@ public final class StoreVerticle extends VerticleBase {
         server().outbox.tell(new ToReplication.Closing());
         Objects.requireNonNull(clients, "not started").stopListening();
         for (Session session : new ArrayList<>(server().clients.registry.all())) {
-            if (session.kind == Session.Kind.NORMAL) {
+            if (session.kind() == Session.Kind.NORMAL) {
                 session.connection().closeAfterFlush();
             }
         }
@@ -394,11 +394,10 @@ public final class StoreVerticle extends VerticleBase {
 
     /** Returns the text of {@code INFO everything}. Thread-safe. */
     public Future<String> info() {
-        return onLoop(session -> session.authenticated = true, List.of(Args.of("INFO", "everything")))
-                .map(answer -> {
-                    int begin = answer.toString(StandardCharsets.ISO_8859_1).indexOf("\r\n") + 2;
-                    return answer.getString(begin, answer.length() - 2);
-                });
+        return onLoop(Session::trust, List.of(Args.of("INFO", "everything"))).map(answer -> {
+            int begin = answer.toString(StandardCharsets.ISO_8859_1).indexOf("\r\n") + 2;
+            return answer.getString(begin, answer.length() - 2);
+        });
     }
 
     /** Returns why the server is not ready for clients, or an empty string if it is. Thread-safe. */
@@ -436,7 +435,7 @@ public final class StoreVerticle extends VerticleBase {
     @ApiStatus.Internal
     public Future<Buffer> administer(List<List<String>> commands) {
         return onLoop(
-                session -> session.authenticated = true,
+                Session::trust,
                 commands.stream().map(words -> Args.of(ByteText.bytes(words))).toList());
     }
 

@@ -50,8 +50,8 @@ public final class MemoryClient implements SessionTransport {
     public @Nullable Reply command(byte[]... words) {
         unread.add(words);
         run();
-        if (server.store.dataset.persistence.loading) {
-            server.await(() -> !server.store.dataset.persistence.loading);
+        if (server.store.dataset.persistence.load.isBlocking()) {
+            server.await(() -> !server.store.dataset.persistence.load.isBlocking());
         }
         return next();
     }
@@ -69,10 +69,10 @@ public final class MemoryClient implements SessionTransport {
     }
 
     private void runUnread() {
-        while (!unread.isEmpty() && !session.isBlocked() && !closed && !session.closing) {
+        while (!unread.isEmpty() && !session.isBlocked() && !closed && !session.isClosing()) {
             server.store.instance.clock.tick();
             byte[] encoded = RespEncoder.commandBytes(unread.getFirst());
-            session.lastInteractionMillis = server.store.instance.clock.nowMillis();
+            session.touch(server.store.instance.clock.nowMillis());
             if (!server.dispatcher.dispatch(session, Args.of(unread.getFirst()), encoded, 0, encoded.length)) {
                 return;
             }

@@ -57,7 +57,7 @@ public final class MemoryServer {
         dispatcher = store.dispatcher;
         store.instance.setSwitch(Switch.AUDIT_PROPAGATION, true);
         store.dataset.changes.open(0);
-        store.dataset.replication.streamKept = true;
+        store.dataset.replication.keepStream();
     }
 
     /** Whether the server has shut down. */

@@ -182,7 +182,7 @@ public class CommandBenchmark extends MicroBenchmark {
         dispatcher.runner().beginRun();
         int at = 0;
         while (ahead.fill(parser, batch, at, batch.length) == RequestParser.Found.COMMAND) {
-            ahead.prefetch(store.dataset.keyspace.database(session.database));
+            ahead.prefetch(store.dataset.keyspace.database(session.database()));
             while (ahead.next()) {
                 at = ahead.end();
                 int start = ahead.start();

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonElement;
 import dev.vedette.keyspace.OpaqueValue;
-import dev.vedette.store.state.session.Session;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.ModuleWriter;
 import dev.vedette.wire.resp.Reply;
@@ -123,7 +122,7 @@ class StoredJsonTest {
 
     @Test
     void commandsFromAMasterAreExemptFromTheRulesForClients() {
-        server.client.session().kind = Session.Kind.MASTER;
+        server.client.session().becomeMaster();
         String deep = "[".repeat(500) + "]".repeat(500);
         server.set(deep);
         assertEquals(deep, server.get());

@@ -146,7 +146,7 @@ public final class ClusterVoter implements RespTransport.Routes {
     public void join(ClusterBus bus, Context busContext, Supplier<List<String>> servers) {
         node.context().runOnContext(_ -> {
             hazelcast = new Hazelcast(bus, busContext);
-            mode.discovered = servers;
+            mode.discoverWith(servers);
             followAddress();
         });
     }

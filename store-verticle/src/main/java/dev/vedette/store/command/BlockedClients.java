@@ -15,6 +15,7 @@ import dev.vedette.store.state.gate.CommitRounds;
 import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.instance.Timers;
 import dev.vedette.store.state.session.ByteKey;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.WatchedKey;
 import java.util.ArrayDeque;
@@ -97,7 +98,7 @@ public final class BlockedClients {
 
     /** Blocks the client and starts its timeout. */
     void block(Session session, Session.Wait wait) {
-        session.waiting = wait;
+        session.block(wait);
         if (wait.deadlineMillis() != Long.MAX_VALUE) {
             scheduleDeadline(session, wait, Math.max(1, wait.deadlineMillis() - clock.nowMillis()));
         }
@@ -137,7 +138,7 @@ public final class BlockedClients {
 
             @Override
             public boolean retry(KeyWaits.Ready ready, @Nullable Object entry) {
-                if (session.waiting != this) {
+                if (session.waiting() != this) {
                     return false;
                 }
                 boolean runs = entry != null && Entries.type(entry) == type ? ready.mayServe() : failsOnLoss;
@@ -193,7 +194,7 @@ public final class BlockedClients {
 
     private void endUnit(Session session, long sequenceBefore) {
         dataset.changes.endUnit(true);
-        session.writeOffset = dataset.changes.offset();
+        session.commandEndedAt(dataset.changes.offset());
         runner.mayHaveWritten(session, sequenceBefore, true);
         commits.await(session);
     }
@@ -213,7 +214,7 @@ public final class BlockedClients {
     private void scheduleDeadline(Session session, Session.Wait wait, long delay) {
         deadlines.put(wait, clock.after(delay, () -> {
             deadlines.remove(wait);
-            if (session.waiting == wait) {
+            if (session.waiting() == wait) {
                 long left = wait.deadlineMillis() - clock.tick();
                 if (left > 0) {
                     scheduleDeadline(session, wait, left);
@@ -229,14 +230,14 @@ public final class BlockedClients {
 
     /** See {@link Call#retryAfter}. */
     void retryAfter(Session session, long delayMillis) {
-        Session.Wait wait = session.waiting;
+        Session.Wait wait = session.waiting();
         if (!(wait instanceof KeyWaits.KeyWait onKeys)) {
             throw new IllegalStateException("the client is not blocked on keys");
         }
         cancel(retries.put(wait, clock.after(Math.clamp(delayMillis, 1, RETRY_MAX_MILLIS), () -> {
             retries.remove(wait);
             // The attempt may write.
-            if (pauses.postpones(true) || heldSlots.contains(session.slot)) {
+            if (pauses.postpones(true) || heldSlots.contains(session.slot())) {
                 retryAfter(session, PAUSED_RETRY_MILLIS);
             } else {
                 keyWaits.keyAdded(onKeys.database(), onKeys.keys().getFirst().bytes());
@@ -253,7 +254,7 @@ public final class BlockedClients {
 
     /** Ends the wait without a reply. */
     void cancel(Session session, Session.Wait wait) {
-        session.waiting = null;
+        session.unblock();
         cancel(deadlines.remove(wait));
         cancel(retries.remove(wait));
         wait.cancel(session);
@@ -264,10 +265,10 @@ public final class BlockedClients {
      * other clients that the current command unblocks have been served.
      */
     public void endWait(Session session) {
-        Session.Wait wait = session.waiting;
+        Session.Wait wait = session.waiting();
         if (wait != null) {
             cancel(session, wait);
-            session.replies().setMuted(session.options.replyOff);
+            session.replies().setMuted(session.options.has(Flag.REPLY_OFF));
             session.push();
             unblocked.add(session);
             resumeUnblocked();
@@ -276,9 +277,9 @@ public final class BlockedClients {
 
     /** Like {@link #endWait}, but first writes an error reply. */
     public void endWait(Session session, String error) {
-        if (session.waiting != null) {
+        if (session.waiting() != null) {
             recorder.replyError(session, error);
-            Command command = commands.get(session.lastCommand);
+            Command command = commands.get(session.lastCommand());
             if (command != null) {
                 command.stats.failed();
             }
@@ -348,14 +349,14 @@ public final class BlockedClients {
             endWait(session);
             return true;
         }
-        int selected = session.database;
-        session.database = place.database();
+        int selected = session.database();
+        session.select(place.database());
         long errors = session.replies().errors();
         long sequence = dataset.changes.sequence();
         long start = System.nanoTime();
         boolean served =
                 runner.retry(session, command, args, attempt, place.key().bytes());
-        session.database = selected;
+        session.select(selected);
         endUnit(session, sequence);
         if (served) {
             recorder.served(session, command, args, System.nanoTime() - start, errors);

@@ -79,7 +79,7 @@ public final class Call extends Request {
         this.commands = commands;
         this.dispatcher = dispatcher;
         this.session = session;
-        this.database = dataset.keyspace.database(session.database);
+        this.database = dataset.keyspace.database(session.database());
         this.propagation = new Propagation(dataset.changes, this);
     }
 
@@ -98,7 +98,7 @@ public final class Call extends Request {
         if (this.command != command) {
             this.command = command;
         }
-        Database selected = dataset.keyspace.database(session.database);
+        Database selected = dataset.keyspace.database(session.database());
         if (database != selected) {
             database = selected;
         }
@@ -111,13 +111,13 @@ public final class Call extends Request {
             audit = PropagationAudit.before(this);
         }
         if ((settings().notifyBits & NotifyClass.OVERWRITES) != 0) {
-            dataset.keyChanges.overwrites.beforeCommand(dataset.keyspace, session.database, command, args);
+            dataset.keyChanges.overwrites.beforeCommand(dataset.keyspace, session.database(), command, args);
         }
     }
 
     /** Completes the call: counts its changes, propagates it, and stores the collections that it opened. */
     void finish() {
-        dataset.persistence.dirty += changes;
+        dataset.persistence.countChanges(changes);
         propagation.finish(changes > 0);
         dataset.keyspace.writeBack();
         if (audit != null && !propagation.hasEffect(changes > 0)) {
@@ -171,7 +171,7 @@ public final class Call extends Request {
 
     /** Selects another database for the client and for the rest of this call. */
     public void selectDatabase(int number) {
-        session.database = number;
+        session.select(number);
         database = dataset.keyspace.database(number);
     }
 
@@ -185,17 +185,17 @@ public final class Call extends Request {
      * master.
      */
     public boolean mayBlock() {
-        return !inTransaction && session.kind == Session.Kind.NORMAL;
+        return !inTransaction && session.kind() == Session.Kind.NORMAL;
     }
 
     /** Returns whether a script is running the command. */
     public boolean inScript() {
-        return session.caller != null;
+        return session.caller() != null;
     }
 
     @Override
     public boolean fromMaster() {
-        return session.kind == Session.Kind.MASTER;
+        return session.kind() == Session.Kind.MASTER;
     }
 
     @Override
@@ -389,7 +389,7 @@ public final class Call extends Request {
      */
     public boolean isDue(long expireAt) {
         return expireAt <= nowMillis()
-                && !dataset.persistence.loading
+                && !dataset.persistence.load.isBlocking()
                 && !dataset.replication.isReplica()
                 && !fromMaster()
                 && !settings().importMode;

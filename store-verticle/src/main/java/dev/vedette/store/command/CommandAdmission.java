@@ -8,6 +8,7 @@ import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.HeldSlots;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.ServerStats;
 import java.util.List;
@@ -53,7 +54,7 @@ final class CommandAdmission {
             command = found.subcommand(args.text(1));
         }
         if (command == null) {
-            session.lastCommand = "NULL";
+            session.noteCommand("NULL");
             if (found != null) {
                 reject(session, null, Errors.unknownSubcommand(args, found));
             } else if (args.is(0, "post") || args.is(0, "host:")) {
@@ -63,9 +64,7 @@ final class CommandAdmission {
             }
             return null;
         }
-        if (!command.fullName().equals(session.lastCommand)) {
-            session.lastCommand = command.fullName();
-        }
+        session.noteCommand(command.fullName());
         if (!command.takes(args.count()) || command.handler() == null) {
             reject(session, command, Errors.arity(command.fullName()));
             return null;
@@ -83,19 +82,19 @@ final class CommandAdmission {
      * {@link #admit}, which would redirect it: the slot is still held for a moment after the map has given it away.
      */
     boolean awaitsHandover(Session session, Command command, Args args, long anyFlags) {
-        if (clients.pauses.isPromoting() && session.kind == Session.Kind.NORMAL) {
+        if (clients.pauses.isPromoting() && session.kind() == Session.Kind.NORMAL) {
             return !detectsFailures(session, command);
         }
-        if (routing == null || !clients.heldSlots.isActive() || session.kind == Session.Kind.MASTER) {
+        if (routing == null || !clients.heldSlots.isActive() || session.kind() == Session.Kind.MASTER) {
             return false;
         }
         routing.refusal(session, command, args, anyFlags);
-        return clients.heldSlots.postpones(session.slot);
+        return clients.heldSlots.postpones(session.slot());
     }
 
     private static boolean detectsFailures(Session session, Command command) {
-        return session.options.voter
-                || session.options.name.startsWith("sentinel-")
+        return session.options.has(Flag.VOTER)
+                || session.options.name().startsWith("sentinel-")
                 || command.has(CommandFlag.NO_AUTH)
                 || command.name().equals("ping")
                 || command.fullName().startsWith("control|");
@@ -103,9 +102,9 @@ final class CommandAdmission {
 
     /** Returns false after rejecting the command. See {@link CommandChecks#refusal} for the parameters. */
     boolean admit(Session session, Command command, Args args, int commandBytes, long anyFlags, long commonFlags) {
-        boolean fromMaster = session.kind == Session.Kind.MASTER;
+        boolean fromMaster = session.kind() == Session.Kind.MASTER;
         String refusal = null;
-        if (!session.authenticated
+        if (!session.isAuthenticated()
                 && !fromMaster
                 && !command.has(CommandFlag.NO_AUTH)
                 && accessControl.loginRequired()) {
@@ -118,7 +117,7 @@ final class CommandAdmission {
             refusal = accessControl.refusal(session, command, args, false);
             if (refusal == null && routing != null) {
                 String elsewhere = routing.refusal(session, command, args, anyFlags);
-                if (elsewhere == null && clients.heldSlots.contains(session.slot)) {
+                if (elsewhere == null && clients.heldSlots.contains(session.slot())) {
                     elsewhere = HeldSlots.UNDECIDED;
                 }
                 if (elsewhere != null) {
@@ -139,7 +138,7 @@ final class CommandAdmission {
     /** Returns whether the command must wait for the end of a pause, or of a MIGRATE of its keys. */
     boolean postpones(Session session, Command command, Args args, long anyFlags) {
         boolean mayReplicate = CommandChecks.mayReplicate(anyFlags);
-        if (clients.pauses.postpones(mayReplicate) && session.kind != Session.Kind.REPLICA) {
+        if (clients.pauses.postpones(mayReplicate) && session.kind() != Session.Kind.REPLICA) {
             // The voters may have to end the pause, and a node without voters may never get a role.
             return !command.fullName().startsWith("control|")
                     && !(clients.pauses.isOnlyFor(Pauses.Purpose.NO_ROLE) && checks.emptiesClusterNode(command));
@@ -154,7 +153,7 @@ final class CommandAdmission {
         }
         if (!mayReplicate
                 || clients.migrations.isIdle()
-                || session.kind != Session.Kind.NORMAL
+                || session.kind() != Session.Kind.NORMAL
                 || session.inTransaction() && !command.name().equals("exec")) {
             return false;
         }
@@ -162,7 +161,7 @@ final class CommandAdmission {
         // A write without key arguments (EXEC, FLUSHALL) waits for all transfers.
         return keys == null
                 ? CommandChecks.writes(anyFlags)
-                : keys.stream().anyMatch(key -> clients.migrations.contains(session.database, args.bytes(key.arg())));
+                : keys.stream().anyMatch(key -> clients.migrations.contains(session.database(), args.bytes(key.arg())));
     }
 
     private void reject(Session session, @Nullable Command command, String error) {
@@ -178,8 +177,8 @@ final class CommandAdmission {
         if (command != null && command.name().equals("exec")) {
             clients.watches.endTransaction(session);
             reply = routed ? error : "EXECABORT Transaction discarded because of: " + Errors.withoutCode(error);
-        } else if (session.transaction != null) {
-            session.transaction.abort();
+        } else if (session.transaction() != null) {
+            session.transaction().abort();
         }
         session.replies().error(reply);
         stats.countError(reply);

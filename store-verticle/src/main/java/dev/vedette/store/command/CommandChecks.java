@@ -1,6 +1,5 @@
 package dev.vedette.store.command;
 
-import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.state.client.Tracking;
@@ -9,6 +8,7 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.instance.Settings;
 import dev.vedette.store.state.memory.Eviction;
 import dev.vedette.store.state.memory.MemoryHeadroom;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.Locale;
 import org.jetbrains.annotations.ApiStatus;
@@ -79,9 +79,11 @@ public final class CommandChecks {
     @Nullable
     String refusal(Session session, Command command, int commandBytes, long anyFlags, long commonFlags) {
         boolean write = writes(anyFlags);
-        if (session.options.followsRedirects
+        if (session.options.has(Flag.FOLLOWS_REDIRECTS)
                 && dataset.replication.isReplica()
-                && (write || (anyFlags & CommandFlag.READONLY.bit()) != 0 && !session.options.readsFromReplica)) {
+                && (write
+                        || (anyFlags & CommandFlag.READONLY.bit()) != 0
+                                && !session.options.has(Flag.READS_FROM_REPLICA))) {
             return Errors.redirect(dataset.replication.masterHost(), dataset.replication.masterPort());
         }
         outOfMemory = !scripts.isBusy()
@@ -103,7 +105,10 @@ public final class CommandChecks {
                 return diskError;
             }
             // Sentinel judges a master by PING. Other clients are not affected, and the voters read the node's report.
-            if (!write && dataset.appendOnly.progress.isLate() && !dataset.control.managed && session.isSentinel()) {
+            if (!write
+                    && dataset.appendOnly.progress.isLate()
+                    && !dataset.control.isManaged()
+                    && session.isSentinel()) {
                 return "MISCONF Writes to the AOF file are overdue. Check whether the disk is hung.";
             }
         }
@@ -113,7 +118,7 @@ public final class CommandChecks {
         if (write && dataset.replication.isReplica() && instance.settings().replicaReadOnly) {
             return Errors.READONLY;
         }
-        if (write && dataset.appendOnly.writeError != null) {
+        if (write && dataset.appendOnly.writeError() != null) {
             return aofError();
         }
         if (session.inPubSubMode() && !allowedInPubSub(command)) {
@@ -123,22 +128,22 @@ public final class CommandChecks {
         if (isStale() && (commonFlags & CommandFlag.STALE.bit()) == 0) {
             return Errors.MASTERDOWN;
         }
-        if (dataset.persistence.loading && (commonFlags & CommandFlag.LOADING.bit()) == 0) {
+        if (dataset.persistence.load.isBlocking() && (commonFlags & CommandFlag.LOADING.bit()) == 0) {
             return Errors.LOADING;
         }
-        if (dataset.persistence.asyncLoading && (anyFlags & CommandFlag.NO_ASYNC_LOADING.bit()) != 0) {
+        if (dataset.persistence.load.isAsync() && (anyFlags & CommandFlag.NO_ASYNC_LOADING.bit()) != 0) {
             return Errors.LOADING;
         }
-        if (dataset.control.refusal != null
+        if (dataset.control.refusal() != null
                 && dependsOnData(command, anyFlags)
                 && !emptiesClusterNode(command)
                 && !inspectsOwnCopy(command)) {
-            return dataset.control.refusal;
+            return dataset.control.refusal();
         }
         if (scripts.isBusy() && !command.has(CommandFlag.ALLOW_BUSY)) {
             return scripts.busyError();
         }
-        if (session.kind == Session.Kind.REPLICA
+        if (session.kind() == Session.Kind.REPLICA
                 && (mayReplicate(anyFlags) || (anyFlags & CommandFlag.READONLY.bit()) != 0)) {
             return "ERR Replica can't interact with the keyspace";
         }
@@ -168,7 +173,7 @@ public final class CommandChecks {
     boolean emptiesClusterNode(Command command) {
         return command.name().equals("flushall")
                 && instance.config.getBool("cluster-enabled")
-                && !dataset.control.writeQuorum;
+                && !dataset.control.hasWriteQuorum();
     }
 
     /** DEBUG works on a node without a role. As in Redis Cluster, so do the commands that count a cluster node's own data. */
@@ -177,12 +182,12 @@ public final class CommandChecks {
         boolean counts = name.equals("dbsize")
                 || name.equals("function|stats")
                 || (name.startsWith("cluster|") && command.has(CommandFlag.SHOWS_DATA));
-        return name.equals("debug") || (counts && dataset.control.awaitsClusterRole);
+        return name.equals("debug") || (counts && dataset.control.awaitsClusterRole());
     }
 
     /** Evicts keys before a command from the master. It runs even if that fails, or the replica would diverge. */
     void evictForMaster() {
-        if (instance.settings().maxMemoryBytes > 0 && !dataset.persistence.loading) {
+        if (instance.settings().maxMemoryBytes > 0 && !dataset.persistence.load.isBlocking()) {
             eviction.evictIfNeeded();
         }
     }
@@ -206,7 +211,7 @@ public final class CommandChecks {
         if (diskError != null) {
             return diskError;
         }
-        return lacksReplicas() ? Errors.NOREPLICAS : dataset.control.refusal;
+        return lacksReplicas() ? Errors.NOREPLICAS : dataset.control.refusal();
     }
 
     /**
@@ -214,19 +219,19 @@ public final class CommandChecks {
      * ready, because it must still receive the commands that free memory.
      */
     public @Nullable String notReadyReason() {
-        if (dataset.persistence.loading) {
+        if (dataset.persistence.load.isBlocking()) {
             return "The server is loading its data.";
         }
-        if (!dataset.control.joined.getAsBoolean()) {
+        if (!dataset.control.hasJoined()) {
             return "The node has not joined a cluster that has slots.";
         }
-        if (dataset.replication.isReplica() && dataset.control.refusal != null) {
+        if (dataset.replication.isReplica() && dataset.control.refusal() != null) {
             return "The replica waits for the voters to confirm its role.";
         }
         if (!dataset.replication.isReplica()) {
             return writeRefusal();
         }
-        if (!dataset.replication.isSettled) {
+        if (!dataset.replication.isSettled()) {
             return "The replica waits for the first synchronization with its master.";
         }
         return isStale() ? "The replica has lost its master, and replica-serve-stale-data is no." : null;
@@ -234,21 +239,21 @@ public final class CommandChecks {
 
     /** Returns the MISCONF error if an RDB or AOF failure blocks writes, otherwise null. */
     private @Nullable String diskError() {
-        if (dataset.persistence.isSavingBroken() && instance.settings().stopWritesOnBgsaveError) {
+        if (dataset.persistence.isSavingBroken(instance.config) && instance.settings().stopWritesOnBgsaveError) {
             return Errors.MISCONF;
         }
         return aofError();
     }
 
     private @Nullable String aofError() {
-        String fileError = dataset.appendOnly.writeError;
+        String fileError = dataset.appendOnly.writeError();
         return fileError == null ? null : "MISCONF Errors writing to the AOF file: " + fileError;
     }
 
     /** Returns whether this replica has lost its master and is configured not to serve stale data. */
     public boolean isStale() {
         return dataset.replication.isReplica()
-                && dataset.replication.link != LinkState.CONNECTED
+                && !dataset.replication.isLinkUp()
                 && !instance.settings().replicaServeStaleData;
     }
 

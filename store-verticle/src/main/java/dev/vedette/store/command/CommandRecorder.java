@@ -57,11 +57,11 @@ public final class CommandRecorder {
     void ran(Session session, Command command, Args args, long nanos) {
         command.stats.called();
         stats.increment(Counter.COMMANDS_PROCESSED);
-        (session.caller == null ? session : session.caller).traffic.commands++;
+        session.client().traffic.countCommand();
         if (!monitors.isEmpty() && !command.has(CommandFlag.ADMIN) && !command.has(CommandFlag.SKIP_MONITOR)) {
             feedMonitors(session, command, args);
         }
-        if (session.waiting == null) {
+        if (session.waiting() == null) {
             recordDuration(session, command, args, nanos);
         }
     }
@@ -139,8 +139,8 @@ public final class CommandRecorder {
         StringBuilder line = new StringBuilder("+").append(now.getEpochSecond()).append('.');
         String micros = Integer.toString(now.getNano() / 1000);
         line.append("0".repeat(6 - micros.length())).append(micros);
-        line.append(" [").append(session.database).append(' ');
-        if (session.unixSocket) {
+        line.append(" [").append(session.database()).append(' ');
+        if (session.isUnixSocket()) {
             line.append("unix:");
         }
         line.append(session.connection().remoteAddress()).append(']');

@@ -12,6 +12,7 @@ import dev.vedette.store.state.client.Tracking;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +112,7 @@ public final class CommandRunner {
             return;
         }
         String refusal =
-                session.kind == Session.Kind.MASTER ? null : accessControl.refusal(session, command, args, true);
+                session.kind() == Session.Kind.MASTER ? null : accessControl.refusal(session, command, args, true);
         if (refusal != null) {
             recorder.replyError(session, refusal);
             command.stats.rejected();
@@ -182,7 +183,7 @@ public final class CommandRunner {
             clients.tracking.begin(session);
         }
         // As in Redis, commands replayed from the AOF are excluded from statistics.
-        boolean replayed = session.kind == Session.Kind.MASTER && dataset.persistence.loading;
+        boolean replayed = session.kind() == Session.Kind.MASTER && dataset.persistence.load.isBlocking();
         long start = replayed ? 0 : startNanos();
         try {
             handler.run(call);
@@ -192,7 +193,7 @@ public final class CommandRunner {
         } finally {
             depth--;
         }
-        if (session.tracking != null
+        if (session.tracking() != null
                 && command.has(CommandFlag.READONLY)
                 && !command.categories().contains(AclCategory.SCRIPTING)) {
             trackKeys(session, command, args);
@@ -218,7 +219,7 @@ public final class CommandRunner {
         recorder.ran(session, command, args, nanos);
         if (depth == suspendedDepth) {
             recorder.answered(session, command, args, nanos, encoded == null ? args.encodedLength() : length);
-        } else if (session.caller == null) {
+        } else if (session.caller() == null) {
             recorder.answeredInTransaction(
                     command, args, nanos, Math.max(0, session.replies().length() - before));
         }
@@ -270,9 +271,7 @@ public final class CommandRunner {
      */
     void mayHaveWritten(Session session, long sequenceBefore, boolean isWrite) {
         long sequence = dataset.changes.sequence();
-        session.seenSequence = sequence;
-        session.changedSequence = sequence;
-        session.traffic.hasWritten |= isWrite;
+        session.mayHaveWritten(sequence, isWrite);
         if (isWrite && sequence != sequenceBefore && dataset.appendOnly.progress.isOn()) {
             session.connection().replyAwaitsDisk(sequence);
         }
@@ -280,7 +279,7 @@ public final class CommandRunner {
 
     private void setExpiryMode(Session session, Command command) {
         ExpiryMode mode = ExpiryMode.DELETE;
-        if (session.kind == Session.Kind.MASTER || instance.settings().accessesExpired) {
+        if (session.kind() == Session.Kind.MASTER || instance.settings().accessesExpired) {
             mode = ExpiryMode.IGNORE;
         } else if (dataset.replication.isReplica()
                 && (instance.settings().replicaReadOnly || !command.has(CommandFlag.WRITE))) {
@@ -289,7 +288,7 @@ public final class CommandRunner {
             // The data must not change while clients are paused, so expired keys are hidden but not deleted.
             mode = ExpiryMode.HIDE;
         } else if (instance.settings().importMode && !dataset.replication.isReplica()) {
-            mode = importExpiryMode(session.caller == null ? session : session.caller, command);
+            mode = importExpiryMode(session.client(), command);
         } else if (!instance.settings().lazyExpiresInNestedScans
                 && depth > suspendedDepth + 1
                 && command.has(CommandFlag.TOUCHES_ARBITRARY_KEYS)) {
@@ -298,12 +297,12 @@ public final class CommandRunner {
         }
         dataset.keyspace.setExpiryMode(mode);
         dataset.keyspace.setCountingUses(!instance.settings().lrm
-                && (!session.options.noTouch || command.name().equals("touch")));
+                && (!session.options.has(Flag.NO_TOUCH) || command.name().equals("touch")));
     }
 
     /** Another client's write still deletes an expired key first, or replicas would apply it to the old value. */
     private static ExpiryMode importExpiryMode(Session client, Command command) {
-        if (client.options.importSource) {
+        if (client.options.has(Flag.IMPORT_SOURCE)) {
             return ExpiryMode.IGNORE;
         }
         return command.has(CommandFlag.WRITE) ? ExpiryMode.DELETE : ExpiryMode.HIDE;
@@ -320,12 +319,12 @@ public final class CommandRunner {
                     bug);
         } finally {
             if (bug instanceof OutOfMemoryError full) {
-                memory.outOfMemory.accept(full);
+                memory.reportOutOfMemory(full);
             }
         }
         session.replies().truncate(Math.min(replyStart, session.replies().length()));
         session.replies().error("ERR internal error, see the server's log");
-        session.closing = true;
+        session.markClosing();
         session.connection().closeAfterFlush();
     }
 }

@@ -8,6 +8,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.Eviction;
 import dev.vedette.store.state.memory.MemoryState;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
 import dev.vedette.store.state.stats.ServerStats;
@@ -130,29 +131,31 @@ public final class Dispatcher {
     public boolean dispatch(
             Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
         long errors = session.replies().errors();
-        boolean done = session.options.skipNextReply
+        boolean done = session.options.has(Flag.SKIP_NEXT_REPLY)
                 ? runMuted(session, found, args, encoded, from, length)
                 : checkAndRun(session, found, args, encoded, from, length);
         if (watch != null
-                && session.kind == Session.Kind.NORMAL
+                && session.kind() == Session.Kind.NORMAL
                 && session.replies().errors() != errors) {
             watch.failed(session, session.replies().lastError());
         }
-        if (session.options.askingCommands > 0 && done && !session.inTransaction()) {
-            session.options.askingCommands--;
+        if (session.options.isAsking() && done && !session.inTransaction()) {
+            session.options.consumeAsking();
         }
         return done;
     }
 
     private boolean runMuted(
             Session session, @Nullable Command found, Args args, byte @Nullable [] encoded, int from, int length) {
-        session.options.skipNextReply = false;
+        session.options.set(Flag.SKIP_NEXT_REPLY, false);
         session.replies().setMuted(true);
         boolean done = checkAndRun(session, found, args, encoded, from, length);
-        if (session.waiting == null) {
-            session.replies().setMuted(session.options.replyOff);
+        if (session.waiting() == null) {
+            session.replies().setMuted(session.options.has(Flag.REPLY_OFF));
         }
-        session.options.skipNextReply |= !done;
+        if (!done) {
+            session.options.set(Flag.SKIP_NEXT_REPLY, true);
+        }
         return done;
     }
 
@@ -162,7 +165,7 @@ public final class Dispatcher {
         if (command == null) {
             return true;
         }
-        Transaction transaction = session.transaction;
+        Transaction transaction = session.transaction();
         Transaction executed = transaction != null && command.name().equals("exec") ? transaction : null;
         long queuedFlags = executed == null ? 0 : executed.anyFlags();
         boolean runsScripts =
@@ -177,13 +180,13 @@ public final class Dispatcher {
             instance.clock.tick();
         }
         if (watch != null
-                && session.kind == Session.Kind.NORMAL
+                && session.kind() == Session.Kind.NORMAL
                 && CommandChecks.dependsOnData(command, anyFlags)
                 && !watch.admits(session, command, CommandChecks.mayReplicate(anyFlags))) {
             return true;
         }
         if (admission.awaitsHandover(session, command, args, anyFlags)) {
-            session.postponed = true;
+            session.postpone();
             return false;
         }
         // A command without an encoded form may have arrived in several reads, so assume that it is large.
@@ -192,9 +195,9 @@ public final class Dispatcher {
             return true;
         }
         if (admission.postpones(session, command, args, anyFlags)) {
-            session.traffic.postponedWrite =
-                    CommandChecks.writes(anyFlags) || runsScripts && CommandChecks.mayReplicate(anyFlags);
-            session.postponed = true;
+            session.traffic.postponed(
+                    CommandChecks.writes(anyFlags) || runsScripts && CommandChecks.mayReplicate(anyFlags));
+            session.postpone();
             return false;
         }
         if (transaction != null && !CommandChecks.runsInsideMulti(command)) {
@@ -203,11 +206,11 @@ public final class Dispatcher {
             return true;
         }
 
-        boolean fromMaster = session.kind == Session.Kind.MASTER;
+        boolean fromMaster = session.kind() == Session.Kind.MASTER;
         boolean write = CommandChecks.writes(anyFlags);
         long sequence = dataset.changes.sequence();
-        long dirty = dataset.persistence.dirty;
-        boolean checksWatches = executed != null && session.watched != null;
+        long dirty = dataset.persistence.dirty();
+        boolean checksWatches = executed != null && session.watched() != null;
         dataset.changes.setApplyingMaster(fromMaster);
         runner.execute(session, command, args, encoded, from, length, false);
         dataset.changes.setApplyingMaster(false);
@@ -215,10 +218,9 @@ public final class Dispatcher {
             replicaWrites.written(session, command, args);
         }
         dataset.changes.endUnit(!command.has(CommandFlag.TOUCHES_ARBITRARY_KEYS));
-        session.writeOffset = dataset.ackRequests.writtenOffset();
-        session.seenSequence = dataset.changes.sequence();
+        session.commandEndedAt(dataset.ackRequests.writtenOffset());
         if (CommandChecks.mayReplicate(anyFlags)) {
-            runner.mayHaveWritten(session, sequence, write || dataset.persistence.dirty != dirty);
+            runner.mayHaveWritten(session, sequence, write || dataset.persistence.dirty() != dirty);
         }
         if (clients.commits.isEnabled() && (checksWatches || CommandChecks.dependsOnData(command, anyFlags))) {
             awaitCommit(session, anyFlags);
@@ -244,7 +246,7 @@ public final class Dispatcher {
 
     /** Disconnects the current client after its reply is sent. Other clients see it as gone immediately. */
     public void closeAfterReply(Session session) {
-        session.closing = true;
+        session.markClosing();
         forget(session);
         session.connection().closeAfterFlush();
     }
@@ -257,8 +259,8 @@ public final class Dispatcher {
 
     /** Disconnects another client immediately, discarding its pending input and output. */
     public void close(Session session) {
-        session.closing = true;
-        if (session.kind == Session.Kind.NORMAL) {
+        session.markClosing();
+        if (session.kind() == Session.Kind.NORMAL) {
             forget(session);
         }
         session.connection().closeNow();
@@ -266,7 +268,7 @@ public final class Dispatcher {
 
     /** Removes all server state of a disconnected client. */
     public void forget(Session session) {
-        Session.Wait wait = session.waiting;
+        Session.Wait wait = session.waiting();
         if (wait != null) {
             blocked.cancel(session, wait);
         }

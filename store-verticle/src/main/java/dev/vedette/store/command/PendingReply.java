@@ -33,7 +33,7 @@ public final class PendingReply {
 
     /** Replies with the error, or with OK if it is null. Does nothing if the client has disconnected. */
     public void complete(@Nullable String error) {
-        if (session.waiting != waiting) {
+        if (session.waiting() != waiting) {
             return;
         }
         if (error == null) {

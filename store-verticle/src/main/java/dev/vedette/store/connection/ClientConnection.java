@@ -191,7 +191,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     }
 
     private boolean canMove() {
-        return !closed && !session.closing && output.isFlushed();
+        return !closed && !session.isClosing() && output.isFlushed();
     }
 
     /** Requests the socket back from its I/O loop. Returns false if it is not on one or cannot move now. */
@@ -285,7 +285,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
 
     @Override
     public void closeAfterFlush() {
-        session.closing = true;
+        session.markClosing();
         flushSoon();
     }
 
@@ -338,7 +338,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
                 clients.bug("Bug in the connection of client id=" + session.id() + " addr=" + remote, cause);
             } finally {
                 if (cause instanceof OutOfMemoryError full) {
-                    clients.memory.outOfMemory.accept(full);
+                    clients.memory.reportOutOfMemory(full);
                 }
             }
         }

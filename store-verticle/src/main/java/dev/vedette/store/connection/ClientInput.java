@@ -79,7 +79,7 @@ final class ClientInput {
 
         @Override
         public boolean isUnauthenticated() {
-            return !client.authenticated && clients.users().loginRequired();
+            return !client.isAuthenticated() && clients.users().loginRequired();
         }
     }
 
@@ -120,11 +120,11 @@ final class ClientInput {
      * client-query-buffer-limit.
      */
     private boolean admits(int length) {
-        if (ended || client.closing) {
+        if (ended || client.isClosing()) {
             return false;
         }
         clients.stats.add(Counter.NET_INPUT_BYTES, length);
-        client.traffic.receivedBytes += length;
+        client.traffic.received(length);
         clients.stats.increment(Counter.TOTAL_READS_PROCESSED);
         long total = (long) inputLength + nestedInput.length + length;
         if (total + parser.heldBytes() > clients.instance.settings().queryBufferLimitBytes
@@ -173,7 +173,7 @@ final class ClientInput {
                 || paused
                 || output.pausesCommands()
                 || client.isBlocked()
-                || client.closing
+                || client.isClosing()
                 || output.isBackedUp();
     }
 
@@ -182,7 +182,7 @@ final class ClientInput {
     /** Runs the commands in the byte range and keeps the unprocessed rest. */
     private void run(byte[] bytes, int from, int end, @Nullable ParsedRead read) {
         clients.instance.clock.tick();
-        client.lastInteractionMillis = clients.instance.clock.nowMillis();
+        client.touch(clients.instance.clock.nowMillis());
         running = true;
         output.beginRun();
         batch = bytes;
@@ -194,7 +194,7 @@ final class ClientInput {
         Lookahead ahead = clients.borrowLookahead();
         clients.dispatcher().runner().beginRun();
         try {
-            while (!ended && !client.closing && !client.isBlocked() && !output.isBackedUp() && step(ahead, read)) {
+            while (!ended && !client.isClosing() && !client.isBlocked() && !output.isBackedUp() && step(ahead, read)) {
                 if (client.replies().length() > GATHERED_BYTES
                         || !client.replies().lent().isEmpty()) {
                     output.send();
@@ -228,7 +228,7 @@ final class ClientInput {
                 batchAt = parser.next();
                 return noCommand(found);
             }
-            ahead.prefetch(clients.dataset.keyspace.database(client.database));
+            ahead.prefetch(clients.dataset.keyspace.database(client.database()));
             ahead.next();
         }
         int start = ahead.start();

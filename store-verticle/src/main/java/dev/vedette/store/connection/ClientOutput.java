@@ -179,7 +179,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
             path.flush();
         }
         giveBackReplyArray();
-        if (client.closing && pieces.isEmpty() && held.isEmpty() && !closed) {
+        if (client.isClosing() && pieces.isEmpty() && held.isEmpty() && !closed) {
             path.closeAfterWrites();
         }
         if (!closed && !connection.isRunning()) {
@@ -291,7 +291,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
         }
         overLimit = true;
         held.close();
-        client.closing = true;
+        client.markClosing();
         clients.later(connection::closeNow);
         return false;
     }
@@ -330,7 +330,7 @@ final class ClientOutput implements Replies.Outlet, HeldReplies.Outlet {
             readingDue = true;
             connection.resume();
         }
-        if (pieces.isEmpty() && client.closing) {
+        if (pieces.isEmpty() && client.isClosing()) {
             flush();
         }
     }

@@ -199,7 +199,9 @@ final class Clients {
         }
         ClientConnection connection = ClientConnection.open(this, socket, remote, local);
         Session session = connection.session();
-        session.unixSocket = unixSocket;
+        if (unixSocket) {
+            session.markUnixSocket();
+        }
         users.resetToDefaultUser(session);
         registry.add(session);
         stats.increment(Counter.CONNECTIONS_RECEIVED);
@@ -290,12 +292,12 @@ final class Clients {
                     || connection.isRunning()) {
                 continue;
             }
-            long idleMillis = now - session.lastInteractionMillis;
+            long idleMillis = now - session.lastInteractionMillis();
             if (timeoutMillis > 0
                     && idleMillis > timeoutMillis
                     && !session.isBlocked()
                     && !session.isSubscribed()
-                    && session.kind == Session.Kind.NORMAL) {
+                    && session.kind() == Session.Kind.NORMAL) {
                 log(Level.DEBUG, "Closing idle client");
                 connection.closeNow();
                 continue;

@@ -52,7 +52,7 @@ public final class LocalClient implements SessionTransport, HeldReplies.Outlet {
             List<Args> commands) {
         LocalClient client = new LocalClient(gate, dispatcher, registry.nextId(), clock.tick());
         Session session = client.session;
-        session.options.name = "console";
+        session.options.rename("console");
         client.held.begin();
         welcome.accept(session);
         registry.add(session);

@@ -226,7 +226,7 @@ final class LoopLink {
             for (int i = 0; i < prefetchedReads; i++) {
                 hashes[i] = ParsedRead.firstHash(reports.array(), readsAhead[i]);
             }
-            keyspace.database(first.session().database).prefetch(hashes, prefetchedReads, null);
+            keyspace.database(first.session().database()).prefetch(hashes, prefetchedReads, null);
         }
         prefetchedReads--;
     }

@@ -64,7 +64,9 @@ final class OutputLimitWatch {
     }
 
     private OutputLimit limitOf(Session client) {
-        if (!client.authenticated && client.account != null && client.account.requiresLogin()) {
+        if (!client.isAuthenticated()
+                && client.account() != null
+                && client.account().requiresLogin()) {
             return UNAUTHENTICATED;
         }
         OutputLimits limits = instance.settings().outputLimits;

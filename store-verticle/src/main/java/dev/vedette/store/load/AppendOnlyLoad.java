@@ -137,7 +137,7 @@ final class AppendOnlyLoad {
 
     private void end(Outcome outcome) {
         dataset.changes.mute(false);
-        dataset.persistence.loading = false;
+        dataset.persistence.load.end();
         done.accept(outcome);
     }
 
@@ -278,7 +278,7 @@ final class AppendOnlyLoad {
             readRecent(point, recent -> end(new Outcome.Loaded(files(), point, null, recent, database)));
             return;
         }
-        if (files().claimsPosition() && !dataset.appendOnly.reloading) {
+        if (files().claimsPosition() && !dataset.appendOnly.isReloading()) {
             log(
                     WARNING,
                     "The AOF does not match its stored replication position: it was edited, or cut short by a power"

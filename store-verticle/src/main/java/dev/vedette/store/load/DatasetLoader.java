@@ -105,7 +105,7 @@ public final class DatasetLoader {
                                 restoreEstimate(loaded.estimate());
                             }
                             master.select(loaded.database());
-                            dataset.persistence.dirty = 0;
+                            dataset.persistence.markClean();
                             appendOnly.resume(
                                     loaded.files(), point == null ? 0 : point.verbatimBytes(), pauseUntilStarted());
                         }
@@ -182,7 +182,7 @@ public final class DatasetLoader {
     }
 
     private void begin(@Nullable String failure) {
-        dataset.persistence.loading = false;
+        dataset.persistence.load.end();
         if (failure != null) {
             instance.log.log(Level.WARNING, failure);
             done.accept(failure);
@@ -197,18 +197,18 @@ public final class DatasetLoader {
      * The caller blocks; other clients get a LOADING error.
      */
     public void reloadAof(Call call) {
-        LinkState link = dataset.replication.link;
+        LinkState link = dataset.replication.link().state();
         boolean linked = dataset.replication.isReplica() && link != LinkState.CONNECT && link != LinkState.CONNECTING;
         if (!call.mayBlock() || linked) {
             call.fail("ERR DEBUG LOADAOF is not possible within a transaction or while connected to a master");
             return;
         }
         PendingReply reply = new PendingReply(call);
-        dataset.appendOnly.reloading = true;
+        dataset.appendOnly.markReloading(true);
         appendOnly.flush(() -> aofLoad(outcome -> {
                     boolean loaded = !(outcome instanceof AppendOnlyLoad.Outcome.Failed);
-                    dataset.appendOnly.reloading = false;
-                    dataset.persistence.dirty = 0;
+                    dataset.appendOnly.markReloading(false);
+                    dataset.persistence.markClean();
                     if (loaded) {
                         instance.log.log(Level.WARNING, "Append Only File loaded by DEBUG LOADAOF");
                     }

@@ -89,11 +89,11 @@ final class FileFeed extends CommandFeed {
     }
 
     public void select(int database) {
-        session().database = database;
+        session().select(database);
     }
 
     public int database() {
-        return session().database;
+        return session().database();
     }
 
     @Override
@@ -101,8 +101,7 @@ final class FileFeed extends CommandFeed {
         Session present = session;
         if (present == null) {
             present = new Session(-1, this, instance.clock.nowMillis());
-            present.kind = Session.Kind.MASTER;
-            present.authenticated = true;
+            present.becomeMaster();
             session = present;
         }
         return present;

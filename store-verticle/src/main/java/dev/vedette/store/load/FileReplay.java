@@ -129,7 +129,7 @@ final class FileReplay {
         } finally {
             running = false;
         }
-        persistence.loadReadBytes = loadedBytes + feed.position();
+        persistence.load.replayed(loadedBytes + feed.position());
         check(block.length == 0);
         runLeft();
     }

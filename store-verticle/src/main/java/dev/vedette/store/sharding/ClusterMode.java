@@ -68,12 +68,11 @@ public final class ClusterMode {
     /** Starts following the map. Call once, before any other map listener is added. */
     public void start() {
         agent.onMap(this::mapChanged);
-        dataset.control.joined = state::hasJoined;
-        dataset.control.clusterInfo = () -> {
+        dataset.control.attachCluster(state::hasJoined, () -> {
             Map<String, Object> fields = state.summary();
             fields.putAll(state.details());
             return fields;
-        };
+        });
         instance.config.onChange(
                 changed -> {
                     state.update();

@@ -230,7 +230,7 @@ public final class ClusterState {
 
     /** Returns the node's TLS port for a client that uses TLS, and its plain port for any other. */
     public int portFor(Session client, Node node) {
-        Session connected = client.caller == null ? client : client.caller;
+        Session connected = client.client();
         int tlsPort = config.getInt("tls-port");
         return endpoint(node)
                 .portFor(tlsPort != 0 && connected.connection().localAddress().endsWith(":" + tlsPort));

@@ -45,7 +45,7 @@ public record MapChanges(
     public void commit(Call call, MapChange... changes) {
         Session session = call.session();
         Request request =
-                session.waiting instanceof Request ofTransaction ? ofTransaction : new Request(call, timeoutMillis());
+                session.waiting() instanceof Request ofTransaction ? ofTransaction : new Request(call, timeoutMillis());
         if (call.mayBlock()) {
             request.changes.addAll(List.of(changes));
             request.submit(0);
@@ -64,7 +64,7 @@ public record MapChanges(
         if (agent.isLone()) {
             // The change applies at once, so later commands of the transaction see it.
             request.submit(0);
-        } else if (session.waiting != request) {
+        } else if (session.waiting() != request) {
             if (!call.inScript() && !call.fromMaster()) {
                 call.waitFor(request);
             }
@@ -75,7 +75,7 @@ public record MapChanges(
     /** Blocks the client during an action, which gets a check that the client still waits and a callback for its error or null. */
     public void run(Call call, BiConsumer<BooleanSupplier, Consumer<@Nullable String>> action) {
         Request request = new Request(call, timeoutMillis());
-        action.accept(() -> request.session.waiting == request, request::end);
+        action.accept(() -> request.session.waiting() == request, request::end);
         request.replyOrBlock(call);
     }
 
@@ -192,9 +192,9 @@ public record MapChanges(
             if (hold != null) {
                 betweenCommands.execute(this::endHold);
             }
-            if (session.waiting == this) {
+            if (session.waiting() == this) {
                 betweenCommands.execute(() -> {
-                    if (session.waiting == this) {
+                    if (session.waiting() == this) {
                         dispatcher.blocked().completeWait(session, command, args, this::reply, 0);
                     }
                 });

@@ -8,6 +8,7 @@ import dev.vedette.keyspace.ExpiryMode;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Routing;
 import dev.vedette.store.state.client.HeldSlots;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.Transaction;
 import dev.vedette.topology.Node;
@@ -50,13 +51,13 @@ final class Router implements Routing {
     public @Nullable String refusal(Session session, Command command, Args args, long flags) {
         CommandKeys.Shape shape = keys.shape(command);
         if (shape.isSingle() && shape.first() < args.count()) {
-            session.slot = slotOf(args, shape.first());
-            if (state.layout().isSettledHere(session.slot) && state.isUp()) {
+            session.routeTo(slotOf(args, shape.first()));
+            if (state.layout().isSettledHere(session.slot()) && state.isUp()) {
                 return null;
             }
         }
         String refusal = route(session, command, args, flags);
-        session.slot = slot;
+        session.routeTo(slot);
         return refusal;
     }
 
@@ -83,10 +84,10 @@ final class Router implements Routing {
         if (slot < 0 || crossSlot) {
             return null;
         }
-        if (caller.slot < 0) {
-            caller.slot = slot;
+        if (caller.slot() < 0) {
+            caller.routeTo(slot);
         }
-        return caller.slot == slot ? null : "ERR Script attempted to access keys that do not hash to the same slot";
+        return caller.slot() == slot ? null : "ERR Script attempted to access keys that do not hash to the same slot";
     }
 
     /** Returns the error that ends the wait of a client that is blocked on keys of the slot, or null. */
@@ -103,7 +104,7 @@ final class Router implements Routing {
         }
         boolean served = layout.isMaster()
                 ? layout.owns(waitedSlot) || layout.mark(waitedSlot) != null
-                : layout.owns(waitedSlot) && session.options.readsFromReplica && !write;
+                : layout.owns(waitedSlot) && session.options.has(Flag.READS_FROM_REPLICA) && !write;
         return served
                 ? null
                 : redirect("MOVED", session, waitedSlot, layout.map().masterOf(owner));
@@ -134,7 +135,8 @@ final class Router implements Routing {
                 return DOWN_FOR_WRITES;
             }
         }
-        boolean mayServe = layout.isMaster() || !write && (session.options.readsFromReplica || onlyChannels);
+        boolean mayServe =
+                layout.isMaster() || !write && (session.options.has(Flag.READS_FROM_REPLICA) || onlyChannels);
         SlotMark mark = mayServe ? layout.mark(slot) : null;
         if (mark != null && command.name().equals("migrate")) {
             return null;
@@ -142,7 +144,7 @@ final class Router implements Routing {
         if (mayServe && layout.owns(slot)) {
             return mark == null || onlyChannels ? null : whileMigrating(session, command, args, layout.peer(mark));
         }
-        boolean asking = session.options.askingCommands > 0 || command.has(CommandFlag.ASKING) || state.isClaimed(slot);
+        boolean asking = session.options.isAsking() || command.has(CommandFlag.ASKING) || state.isClaimed(slot);
         if (mark != null && mark.importing() && asking && layout.isMaster()) {
             return onlyChannels ? null : whileImporting(session, command, args);
         }
@@ -171,7 +173,7 @@ final class Router implements Routing {
 
     /** Visits the command's keys or, for EXEC, those of all queued commands. */
     private void forEachKey(Session session, Command command, Args args, ObjIntConsumer<Args> visitor) {
-        Transaction transaction = session.transaction;
+        Transaction transaction = session.transaction();
         if (transaction == null || !command.name().equals("exec")) {
             forEachKey(command, args, visitor);
             return;

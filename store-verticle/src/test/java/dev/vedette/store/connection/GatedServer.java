@@ -43,7 +43,7 @@ final class GatedServer implements ServerEnvironment {
         NodeFacts facts = new NodeFacts("test", "/test/vedette-server", "memory", 1, () -> "off");
         store = new StoreServer(config, facts, this, System.getLogger("test"));
         store.dataset.changes.open(0);
-        store.dataset.replication.streamKept = true;
+        store.dataset.replication.keepStream();
         disk = new ManualDisk(store.dataset.appendOnly.progress);
         IoThreads unused = new IoThreads(
                 stub(ContextInternal.class, _ -> null), store.instance, store.dataset, store.stats, store.commands);

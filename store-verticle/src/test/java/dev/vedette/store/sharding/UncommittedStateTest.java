@@ -109,7 +109,7 @@ class UncommittedStateTest {
         for (String probe : probes) {
             MemoryClient prober = node.server.client();
             String reply = send(prober, probe);
-            if (prober.session().commitRound == 0) {
+            if (prober.session().commitRound() == 0) {
                 replies.put(probe, reply);
             }
             prober.close();

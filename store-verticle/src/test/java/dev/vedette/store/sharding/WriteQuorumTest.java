@@ -65,7 +65,6 @@ class WriteQuorumTest {
     }
 
     private String clusterInfo() {
-        return String.valueOf(node.server.store.dataset.control.clusterInfo.get())
-                .replace('=', ':');
+        return String.valueOf(node.server.store.dataset.control.clusterInfo()).replace('=', ':');
     }
 }

@@ -45,9 +45,6 @@ public final class ShardedMode implements Mode {
 
     public final Controller controller;
 
-    /** Returns the client addresses of the servers in the Hazelcast cluster. */
-    public Supplier<List<String>> discovered = List::of;
-
     private final LocalNode node;
     private final Log log;
     private final AddressBook addresses;
@@ -56,6 +53,7 @@ public final class ShardedMode implements Mode {
     private final ManualFailover failover;
     private final FailureDetector detector;
     private final Suspicions suspicions;
+    private Supplier<List<String>> discovered = List::of;
     private Timing timing;
     private @Nullable ClusterMap delivered;
     private @Nullable ClusterMap nextDelivery;
@@ -216,5 +214,10 @@ public final class ShardedMode implements Mode {
             }
         });
         return VoterRules.next(map, log.status(), eligible, timing);
+    }
+
+    /** Adds Hazelcast as a source of addresses. {@code servers} returns the client addresses of its servers. */
+    public void discoverWith(Supplier<List<String>> servers) {
+        discovered = servers;
     }
 }

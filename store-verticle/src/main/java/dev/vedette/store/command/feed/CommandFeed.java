@@ -183,7 +183,7 @@ public abstract class CommandFeed implements SessionTransport {
                     passOn();
                     continue;
                 }
-                ahead.prefetch(keyspace.database(session().database));
+                ahead.prefetch(keyspace.database(session().database()));
                 ahead.next();
             }
             parsed = ahead.end();
@@ -241,7 +241,7 @@ public abstract class CommandFeed implements SessionTransport {
     public final void forget() {
         parser.reset();
         paused = null;
-        session().postponed = false;
+        session().endPostponement();
         length = 0;
         parsed = 0;
         if (session().inTransaction()) {

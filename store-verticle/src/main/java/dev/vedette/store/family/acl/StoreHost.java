@@ -8,9 +8,9 @@ import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
-import dev.vedette.store.state.client.PubSub;
 import dev.vedette.store.state.instance.ServerClock;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Subscriptions;
 import dev.vedette.syntax.ByteText;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,23 +68,22 @@ final class StoreHost implements AclHost {
 
         @Override
         public @Nullable User user() {
-            return session.account;
+            return session.account();
         }
 
         @Override
         public void setUser(User user, boolean authenticated) {
-            session.account = user;
-            session.authenticated = authenticated;
+            session.assignUser(user, authenticated);
         }
 
         @Override
         public boolean isAuthenticated() {
-            return session.authenticated;
+            return session.isAuthenticated();
         }
 
         @Override
         public int database() {
-            return session.database;
+            return session.database();
         }
 
         @Override
@@ -94,17 +93,17 @@ final class StoreHost implements AclHost {
 
         @Override
         public List<String> channels() {
-            return subscribed(PubSub.Kind.CHANNEL, PubSub.Kind.SHARD);
+            return subscribed(Subscriptions.Kind.CHANNEL, Subscriptions.Kind.SHARD);
         }
 
         @Override
         public List<String> patterns() {
-            return subscribed(PubSub.Kind.PATTERN);
+            return subscribed(Subscriptions.Kind.PATTERN);
         }
 
-        private List<String> subscribed(PubSub.Kind... kinds) {
+        private List<String> subscribed(Subscriptions.Kind... kinds) {
             return Stream.of(kinds)
-                    .flatMap(kind -> PubSub.of(session, kind).stream())
+                    .flatMap(kind -> session.subscriptions(kind).stream())
                     .map(name -> ByteText.of(name.bytes()))
                     .toList();
         }

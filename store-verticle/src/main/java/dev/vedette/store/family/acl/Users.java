@@ -91,8 +91,7 @@ public final class Users implements AccessControl {
 
     /** Makes a new or RESET session the default user. The session is authenticated unless a login is required. */
     public void resetToDefaultUser(Session session) {
-        session.account = acl.defaultUser();
-        session.authenticated = !loginRequired();
+        session.assignUser(acl.defaultUser(), !loginRequired());
     }
 
     /** Authenticates a new TLS client by its certificate, if tls-auth-clients-user is set. */
@@ -122,12 +121,13 @@ public final class Users implements AccessControl {
 
     @Override
     public @Nullable String refusal(Session session, Command command, Args args, boolean queued) {
-        User user = session.account;
+        User user = session.account();
         if (user == null || user.isUnrestricted()) {
             return null;
         }
-        Transaction queue = queued ? null : session.transaction;
-        Denial denial = user.check(command, args, queue == null ? session.database : queue.database(session.database));
+        Transaction queue = queued ? null : session.transaction();
+        Denial denial =
+                user.check(command, args, queue == null ? session.database() : queue.database(session.database()));
         if (denial == null && queue != null && command.name().equals("select") && isDatabase(args, 1)) {
             queue.select((int) args.integer(1));
         }
@@ -141,7 +141,7 @@ public final class Users implements AccessControl {
         Denial denial = check(session, command, args);
         return denial == null
                 ? null
-                : acl.deny(client(Objects.requireNonNull(session.caller)), denial, Denial.Origin.SCRIPT);
+                : acl.deny(client(Objects.requireNonNull(session.caller())), denial, Denial.Origin.SCRIPT);
     }
 
     @Override
@@ -154,13 +154,13 @@ public final class Users implements AccessControl {
     }
 
     private static @Nullable Denial check(Session session, Command command, Args args) {
-        User user = session.account;
-        return user == null || user.isUnrestricted() ? null : user.check(command, args, session.database);
+        User user = session.account();
+        return user == null || user.isUnrestricted() ? null : user.check(command, args, session.database());
     }
 
     @Override
     public boolean readsAllKeys(Session session, Command command, Args args) {
-        User user = session.account;
-        return user == null || user.isUnrestricted() || user.readsAllKeys(command, args, session.database);
+        User user = session.account();
+        return user == null || user.isUnrestricted() || user.readsAllKeys(command, args, session.database());
     }
 }

@@ -18,6 +18,8 @@ import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.Pauses;
+import dev.vedette.store.state.session.ClientOptions;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -140,13 +142,13 @@ public final class ClientCommands {
                                 .tips("nondeterministic_output")
                                 .runs(this::list),
                         admin("no-evict", "7.0.0", 3, "Exempts the client from client eviction.")
-                                .runs(ClientCommands::noEvict),
+                                .runs(call -> toggle(call, Flag.NO_EVICT)),
                         subcommand(
                                         "no-touch",
                                         "7.2.0",
                                         3,
                                         "Keeps the client's commands from updating LRU and LFU statistics.")
-                                .runs(ClientCommands::noTouch),
+                                .runs(call -> toggle(call, Flag.NO_TOUCH)),
                         admin("pause", "2.9.50", -3, "Pauses all commands, or only writes, for a given time.")
                                 .runs(this::pause),
                         subcommand("reply", "3.2.0", 3, "Turns replies to the client on or off.")
@@ -198,10 +200,10 @@ public final class ClientCommands {
     // ------------------------------------------------------------------ names
 
     private static void getName(Call call) {
-        if (call.session().options.name.isEmpty()) {
+        if (call.session().options.name().isEmpty()) {
             call.out().nil();
         } else {
-            call.out().bulk(call.session().options.name);
+            call.out().bulk(call.session().options.name());
         }
     }
 
@@ -211,7 +213,7 @@ public final class ClientCommands {
      */
     static void setName(Call call, int arg) {
         if (isPrintable(call.args(), arg)) {
-            call.session().options.name = call.args().text(arg);
+            call.session().options.rename(call.args().text(arg));
         } else {
             call.fail("ERR Client names cannot contain spaces, newlines or special characters.");
         }
@@ -234,11 +236,9 @@ public final class ClientCommands {
             call.fail("ERR " + (name ? "lib-name" : "lib-ver")
                     + " cannot contain spaces, newlines or special characters.");
         } else {
-            if (name) {
-                call.session().options.libraryName = call.args().text(3);
-            } else {
-                call.session().options.libraryVersion = call.args().text(3);
-            }
+            ClientOptions options = call.session().options;
+            String value = call.args().text(3);
+            options.describeLibrary(name ? value : options.libraryName(), name ? options.libraryVersion() : value);
             call.out().ok();
         }
     }
@@ -289,7 +289,7 @@ public final class ClientCommands {
             if (session == call.session()) {
                 continue;
             }
-            if (session.kind == Session.Kind.NORMAL && call.session().isSentinel()) {
+            if (session.kind() == Session.Kind.NORMAL && call.session().isSentinel()) {
                 // A planned failover must deliver the replies of the commands that have run.
                 call.dispatcher().closeGracefully(session);
             } else {
@@ -327,7 +327,7 @@ public final class ClientCommands {
             return;
         }
         Session session = clients.registry.get(id);
-        Session.Wait wait = session == null ? null : session.waiting;
+        Session.Wait wait = session == null ? null : session.waiting();
         if (session == null || wait == null) {
             call.out().integer(0);
             return;
@@ -375,14 +375,14 @@ public final class ClientCommands {
     private static void reply(Call call) {
         Session session = call.session();
         if (call.args().is(2, "on")) {
-            session.options.replyOff = false;
+            session.options.set(Flag.REPLY_OFF, false);
             session.replies().setMuted(false);
             call.out().ok();
         } else if (call.args().is(2, "off")) {
-            session.options.replyOff = true;
+            session.options.set(Flag.REPLY_OFF, true);
             session.replies().setMuted(true);
         } else if (call.args().is(2, "skip")) {
-            session.options.skipNextReply = !session.options.replyOff;
+            session.options.set(Flag.SKIP_NEXT_REPLY, !session.options.has(Flag.REPLY_OFF));
         } else {
             call.fail(Errors.SYNTAX);
         }
@@ -391,7 +391,9 @@ public final class ClientCommands {
     /** Unknown capabilities are ignored, so that newer clients can declare them. */
     private static void capabilities(Call call) {
         for (int i = 2; i < call.argc(); i++) {
-            call.session().options.followsRedirects |= call.args().is(i, "redirect");
+            if (call.args().is(i, "redirect")) {
+                call.session().options.set(Flag.FOLLOWS_REDIRECTS, true);
+            }
         }
         call.out().ok();
     }
@@ -401,34 +403,16 @@ public final class ClientCommands {
             call.fail("ERR Server is not in import mode");
             return;
         }
-        boolean on = onOrOff(call);
-        if (!call.failed()) {
-            call.session().options.importSource = on;
-            call.out().ok();
-        }
+        toggle(call, Flag.IMPORT_SOURCE);
     }
 
-    private static void noEvict(Call call) {
-        boolean on = onOrOff(call);
-        if (!call.failed()) {
-            call.session().options.noEvict = on;
-            call.out().ok();
-        }
-    }
-
-    private static void noTouch(Call call) {
-        boolean on = onOrOff(call);
-        if (!call.failed()) {
-            call.session().options.noTouch = on;
-            call.out().ok();
-        }
-    }
-
-    private static boolean onOrOff(Call call) {
+    private static void toggle(Call call, Flag flag) {
         boolean on = call.args().is(2, "on");
-        if (!on && !call.args().is(2, "off")) {
+        if (on || call.args().is(2, "off")) {
+            call.session().options.set(flag, on);
+            call.out().ok();
+        } else {
             call.fail(Errors.SYNTAX);
         }
-        return on;
     }
 }

@@ -6,6 +6,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -84,7 +85,7 @@ final class ClientFilter {
             }
             case "idle" -> {
                 long seconds = seconds(name, i + 1);
-                filters.put(name, session -> (call.wallMillis() - session.lastInteractionMillis) / 1000 >= seconds);
+                filters.put(name, session -> (call.wallMillis() - session.lastInteractionMillis()) / 1000 >= seconds);
             }
             default -> {
                 boolean negated = name.startsWith(NOT);
@@ -127,20 +128,20 @@ final class ClientFilter {
             case "laddr" -> session -> value.equals(session.connection().localAddress());
             case "ip" -> session -> value.equals(ip(session));
             // An empty name means that the client has none, which no filter matches.
-            case "name" -> session -> !value.isEmpty() && value.equals(session.options.name);
-            case "lib-name" -> session -> !value.isEmpty() && value.equals(session.options.libraryName);
-            case "lib-ver" -> session -> !value.isEmpty() && value.equals(session.options.libraryVersion);
+            case "name" -> session -> !value.isEmpty() && value.equals(session.options.name());
+            case "lib-name" -> session -> !value.isEmpty() && value.equals(session.options.libraryName());
+            case "lib-ver" -> session -> !value.isEmpty() && value.equals(session.options.libraryVersion());
             case "type" -> type(value);
             case "user" -> {
                 User user = users.account(call.args().bytes(arg));
-                yield user == null ? invalid("ERR No such user '" + value + "'") : session -> user == session.account;
+                yield user == null ? invalid("ERR No such user '" + value + "'") : session -> user == session.account();
             }
             case "db" -> {
                 long database = call.integerArg(arg, "ERR DB is not an integer or out of range");
                 int last = call.keyspace().databaseCount() - 1;
                 yield !call.failed() && (database < 0 || database > last)
                         ? invalid("ERR DB number should be between 0 and " + last)
-                        : session -> session.database == database;
+                        : session -> session.database() == database;
             }
             case "flags" ->
                 contains(FLAGS, value)
@@ -148,7 +149,7 @@ final class ClientFilter {
                         : invalid("ERR Unknown flags found in the provided filter: " + value);
             case "capa" ->
                 contains("r", value)
-                        ? session -> value.isEmpty() || session.options.followsRedirects
+                        ? session -> value.isEmpty() || session.options.has(Flag.FOLLOWS_REDIRECTS)
                         : invalid("ERR Unknown capa found in the provided filter: " + value);
             default -> invalid(Errors.SYNTAX);
         };
@@ -156,10 +157,10 @@ final class ClientFilter {
 
     private @Nullable Predicate<Session> type(String type) {
         return switch (type.toLowerCase(Locale.ROOT)) {
-            case "normal" -> session -> session.kind == Session.Kind.NORMAL && !session.isSubscribed();
-            case "pubsub" -> session -> session.kind == Session.Kind.NORMAL && session.isSubscribed();
-            case "master", "primary" -> session -> session.kind == Session.Kind.MASTER;
-            case "replica", "slave" -> session -> session.kind == Session.Kind.REPLICA;
+            case "normal" -> session -> session.kind() == Session.Kind.NORMAL && !session.isSubscribed();
+            case "pubsub" -> session -> session.kind() == Session.Kind.NORMAL && session.isSubscribed();
+            case "master", "primary" -> session -> session.kind() == Session.Kind.MASTER;
+            case "replica", "slave" -> session -> session.kind() == Session.Kind.REPLICA;
             default -> invalid("ERR Unknown client type '" + type + "'");
         };
     }

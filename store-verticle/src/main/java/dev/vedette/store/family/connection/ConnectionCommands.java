@@ -19,6 +19,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.family.acl.Users;
 import dev.vedette.store.state.client.ClientState;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.wire.resp.RedisVersion;
@@ -147,29 +148,19 @@ public final class ConnectionCommands {
 
     private void reset(Call call) {
         Session session = call.session();
-        if (session.kind != Session.Kind.NORMAL) {
+        if (session.kind() != Session.Kind.NORMAL) {
             call.fail("ERR can only reset normal client connections");
             return;
         }
-        session.options.monitor = false;
-
         call.selectDatabase(0);
         session.replies().setProtocol(2);
         users.resetToDefaultUser(session);
         clients.watches.endTransaction(session);
         clients.release(session);
-        session.options.name = "";
-        if (session.options.replyOff) {
-            session.options.replyOff = false;
+        if (session.options.has(Flag.REPLY_OFF)) {
             session.replies().setMuted(false);
         }
-        session.options.skipNextReply = false;
-        session.options.debugsScripts = false;
-        session.options.noEvict = false;
-        session.options.noTouch = false;
-        session.options.readsFromReplica = false;
-        session.options.askingCommands = 0;
-        session.options.importSource = false;
+        session.options.reset();
         call.out().simple("RESET");
     }
 
@@ -196,7 +187,7 @@ public final class ConnectionCommands {
             return;
         }
         if (hello.clientName() != null) {
-            call.session().options.name = hello.clientName();
+            call.session().options.rename(hello.clientName());
         }
         if (hello.protocol() != 0) {
             call.out().setProtocol(hello.protocol());

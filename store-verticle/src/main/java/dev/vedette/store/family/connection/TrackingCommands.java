@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -43,41 +44,37 @@ final class TrackingCommands {
 
     private TrackingMode readOptions(Call call, List<byte[]> prefixes) {
         Args args = call.args();
-        TrackingMode mode = new TrackingMode();
+        Set<String> options = new HashSet<>();
+        long redirect = 0;
         for (int i = 3; i < call.argc() && !call.failed(); i++) {
             boolean more = i + 1 < call.argc();
             if (args.is(i, "redirect") && more) {
-                readRedirect(call, ++i, mode);
-            } else if (args.is(i, "bcast")) {
-                mode.broadcast = true;
-            } else if (args.is(i, "optin")) {
-                mode.optIn = true;
-            } else if (args.is(i, "optout")) {
-                mode.optOut = true;
-            } else if (args.is(i, "noloop")) {
-                mode.noLoop = true;
+                redirect = readRedirect(call, ++i, redirect);
+            } else if (args.is(i, "bcast") || args.is(i, "optin") || args.is(i, "optout") || args.is(i, "noloop")) {
+                options.add(args.latin(i).toLowerCase(Locale.ROOT));
             } else if (args.is(i, "prefix") && more) {
                 prefixes.add(args.bytes(++i));
             } else {
                 call.fail(Errors.SYNTAX);
             }
         }
-        return mode;
+        return new TrackingMode(options, redirect);
     }
 
-    private void readRedirect(Call call, int arg, TrackingMode mode) {
-        if (mode.redirect != 0) {
+    private long readRedirect(Call call, int arg, long previous) {
+        if (previous != 0) {
             call.fail("ERR A client can only redirect to a single other client");
-            return;
+            return previous;
         }
-        mode.redirect = call.integerArg(arg);
-        if (!call.failed() && clients.registry.get(mode.redirect) == null) {
+        long id = call.integerArg(arg);
+        if (!call.failed() && clients.registry.get(id) == null) {
             call.fail("ERR The client ID you want redirect to does not exist");
         }
+        return id;
     }
 
     private void enable(Call call, TrackingMode wanted, List<byte[]> prefixes) {
-        TrackingMode before = call.session().tracking;
+        TrackingMode before = call.session().tracking();
         String refusal = refusal(wanted, before, prefixes);
         if (refusal != null) {
             call.fail(refusal);
@@ -170,7 +167,7 @@ final class TrackingCommands {
     // ------------------------------------------------------------------ CACHING, GETREDIR and TRACKINGINFO
 
     static void caching(Call call) {
-        TrackingMode mode = call.session().tracking;
+        TrackingMode mode = call.session().tracking();
         if (mode == null) {
             call.fail("ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT"
                     + " mode enabled");
@@ -185,7 +182,7 @@ final class TrackingCommands {
 
     private static void cacheNext(Call call, TrackingMode mode, boolean valid, String word, String validMode) {
         if (valid) {
-            mode.caching = true;
+            mode.beginCaching();
             call.out().ok();
         } else {
             call.fail("ERR CLIENT CACHING " + word + " is only valid when tracking is enabled in " + validMode
@@ -194,7 +191,7 @@ final class TrackingCommands {
     }
 
     static void getRedirect(Call call) {
-        call.out().integer(redirect(call.session().tracking));
+        call.out().integer(redirect(call.session().tracking()));
     }
 
     /** Returns the redirect target's client ID, 0 if there is no redirect, or -1 if tracking is off. */
@@ -203,7 +200,7 @@ final class TrackingCommands {
     }
 
     static void info(Call call) {
-        TrackingMode mode = call.session().tracking;
+        TrackingMode mode = call.session().tracking();
         List<String> flags = flags(mode);
         Replies out = call.out();
         out.map(3);
@@ -226,11 +223,11 @@ final class TrackingCommands {
         List<String> flags = new ArrayList<>(List.of("on"));
         add(flags, mode.broadcast, "bcast");
         add(flags, mode.optIn, "optin");
-        add(flags, mode.optIn && mode.caching, "caching-yes");
+        add(flags, mode.optIn && mode.isCaching(), "caching-yes");
         add(flags, mode.optOut, "optout");
-        add(flags, mode.optOut && mode.caching, "caching-no");
+        add(flags, mode.optOut && mode.isCaching(), "caching-no");
         add(flags, mode.noLoop, "noloop");
-        add(flags, mode.redirectBroken, "broken_redirect");
+        add(flags, mode.isRedirectBroken(), "broken_redirect");
         return flags;
     }
 

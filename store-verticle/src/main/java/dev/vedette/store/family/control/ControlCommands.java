@@ -15,6 +15,7 @@ import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
@@ -123,9 +124,9 @@ public final class ControlCommands {
 
     /** Marks a voter's connection, which also shows the address at which this node is reached. */
     private void reachedBy(Session voter) {
-        voter.options.voter = true;
+        voter.options.set(Flag.VOTER, true);
         String local = voter.connection().localAddress();
-        if (!voter.unixSocket && local.contains(":") && !local.endsWith(":0")) {
+        if (!voter.isUnixSocket() && local.contains(":") && !local.endsWith(":0")) {
             agent.reachedAt(HostPort.parse(local).host().replace("[", "").replace("]", ""));
         }
     }
@@ -162,7 +163,7 @@ public final class ControlCommands {
 
         @Override
         public void accept(@Nullable String error) {
-            if (session.waiting != this) {
+            if (session.waiting() != this) {
                 return;
             }
             if (error == null) {

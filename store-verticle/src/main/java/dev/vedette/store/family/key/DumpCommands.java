@@ -279,7 +279,7 @@ public final class DumpCommands {
     private @Nullable Restored read(Call call, byte[] payload) {
         Restored restored = new Restored(instance.config, call);
         try {
-            DumpPayload.read(payload, !persistence.skipChecksumValidation, restored);
+            DumpPayload.read(payload, !persistence.skipsChecksums(), restored);
             if (restored.outOfMemory) {
                 call.fail(Errors.OOM);
                 return null;

@@ -304,7 +304,7 @@ public final class MigrateCommand {
         public void discarded() {
             betweenCommands(() -> {
                 migrations.end(database.number(), keys());
-                if (session.waiting == this) {
+                if (session.waiting() == this) {
                     dispatcher.blocked().endWait(session, NOT_COMMITTED);
                 }
             });
@@ -382,7 +382,7 @@ public final class MigrateCommand {
             }
             migrations.end(database.number(), keys());
             String finalError = error;
-            if (session.waiting == this) {
+            if (session.waiting() == this) {
                 long nanos = System.nanoTime() - startNanos;
                 dispatcher.blocked().completeWait(session, command, args, () -> reply(finalError), nanos);
             } else {
@@ -403,7 +403,7 @@ public final class MigrateCommand {
             for (byte[] key : restored) {
                 if (database.remove(key, 0, key.length)) {
                     words.add(key);
-                    dataset.persistence.dirty++;
+                    dataset.persistence.countChanges(1);
                     dataset.keyChanges.touched(database, key);
                     dataset.keyChanges.publish(NotifyClass.GENERIC, "del", key, database.number());
                 }

@@ -72,7 +72,7 @@ public final class PersistenceCommands {
                         .flags(LOADING, STALE, FAST)
                         .acl(AclCategory.ADMIN, DANGEROUS)
                         .tips("nondeterministic_output")
-                        .runs(call -> call.out().integer(persistence.lastSaveMillis / 1000)),
+                        .runs(call -> call.out().integer(persistence.lastSaveMillis() / 1000)),
                 command("bgrewriteaof", "Rewrites the AOF in the background.")
                         .since("1.0.0")
                         .group(GROUP)
@@ -110,7 +110,7 @@ public final class PersistenceCommands {
         if (saving.isRunning()) {
             call.fail("ERR Background save already in progress");
         } else if (call.inTransaction()) {
-            saving.schedule();
+            persistence.bgsave.schedule();
             call.out().simple("Background saving scheduled");
         } else {
             saving.saveInBackground();
@@ -122,7 +122,7 @@ public final class PersistenceCommands {
         if (saving.isRunning()) {
             saving.cancel();
             call.out().simple("Background saving cancelled");
-        } else if (saving.unschedule()) {
+        } else if (persistence.bgsave.unschedule()) {
             call.out().simple("Scheduled background saving cancelled");
         } else {
             call.fail("ERR Background saving is currently not in progress or scheduled");

@@ -257,7 +257,7 @@ public final class Shutdown {
             log(WARNING, "Cancelling the RDB snapshot in progress for the shutdown.");
             saving.cancel();
         }
-        boolean wanted = options.contains(Option.SAVE) || dataset.persistence.hasSavePoints;
+        boolean wanted = options.contains(Option.SAVE) || saving.hasSavePoints();
         // Never save while loading: partial or outdated data must not overwrite a complete file or one received from
         // the master.
         if (!wanted || options.contains(Option.NOSAVE) || dataset.persistence.isLoading()) {
@@ -279,7 +279,7 @@ public final class Shutdown {
         clients.pauses.end(Pauses.Purpose.SHUTDOWN);
         port.cancelled();
         for (Session session : new ArrayList<>(clients.registry.all())) {
-            if (session.waiting instanceof Waiting) {
+            if (session.waiting() instanceof Waiting) {
                 session.replies().error(FAILED);
                 dispatcher.blocked().endWait(session);
             }

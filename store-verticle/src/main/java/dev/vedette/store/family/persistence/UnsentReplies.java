@@ -21,7 +21,7 @@ final class UnsentReplies {
     void record() {
         writers.clear();
         for (Session client : registry.all()) {
-            if (client.kind == Session.Kind.NORMAL && client.traffic.hasWritten) {
+            if (client.kind() == Session.Kind.NORMAL && client.traffic.hasWritten()) {
                 writers.add(new Writer(
                         client, client.replies().takenBytes() + client.replies().length()));
             }

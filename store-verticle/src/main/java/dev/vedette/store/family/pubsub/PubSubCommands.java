@@ -18,13 +18,12 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.sharding.MessageRelay;
 import dev.vedette.store.state.client.PubSub;
-import dev.vedette.store.state.client.PubSub.Kind;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Subscriptions.Kind;
 import dev.vedette.syntax.Glob;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -216,11 +215,7 @@ public final class PubSubCommands {
         if (relay == null) {
             call.propagation().force();
         } else if (!call.fromMaster()) {
-            relay.publish(
-                    Objects.requireNonNullElse(call.session().caller, call.session()),
-                    sharded,
-                    call.bytes(1),
-                    call.bytes(2));
+            relay.publish(call.session().client(), sharded, call.bytes(1), call.bytes(2));
         }
     }
 

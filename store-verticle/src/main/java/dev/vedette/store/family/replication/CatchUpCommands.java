@@ -28,7 +28,7 @@ public record CatchUpCommands(
     void position(Call call) {
         ReplicationState state = dataset.replication;
         Position position = control.position(call.args().text(2), state.replid2(), state.secondOffset() - 1);
-        if (position == null || dataset.persistence.isLoading() || state.rejectedCommand != null) {
+        if (position == null || dataset.persistence.isLoading() || state.rejectedCommand() != null) {
             call.fail("ERR This server has no replication history of that cluster");
         } else {
             call.out().array(5);
@@ -63,7 +63,7 @@ public record CatchUpCommands(
 
     private void finish(Session session, EndlessWait wait, @Nullable Runnable apply) {
         dispatcher.scripts().afterwards(() -> {
-            if (!wait.equals(session.waiting)) {
+            if (!wait.equals(session.waiting())) {
                 return;
             }
             if (apply == null) {

@@ -71,7 +71,7 @@ final class FailoverCommand {
         String refusal = refusal(request);
         if (refusal != null) {
             call.fail(refusal);
-        } else if (dataset.control.managed || !call.mayBlock()) {
+        } else if (dataset.control.isManaged() || !call.mayBlock()) {
             call.out().ok();
             begin(request);
         } else {

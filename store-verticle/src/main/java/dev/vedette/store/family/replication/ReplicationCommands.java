@@ -14,7 +14,6 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.ToReplication;
-import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.commands.Args;
@@ -39,23 +38,16 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.ReplicaDetails;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
-import dev.vedette.syntax.Words;
-import dev.vedette.wire.rdb.RdbVersion;
 import dev.vedette.wire.rdb.ReplicaProfile;
 import dev.vedette.wire.rdb.ServerVersion;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Replication commands: REPLICAOF, ROLE, WAIT, WAITAOF, PSYNC, SYNC, REPLCONF and FAILOVER. */
 public final class ReplicationCommands {
 
-    private static final int ANNOUNCED_IP_BYTES_MAX = 255;
-    private static final Pattern VERSION = Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.\\d{1,3}");
     private static final String GROUP = "server";
 
     private final System.Logger log;
@@ -157,7 +149,7 @@ public final class ReplicationCommands {
     // ------------------------------------------------------------------ roles
 
     private void replicaOf(Call call) {
-        if (dataset.control.managed) {
+        if (dataset.control.isManaged()) {
             call.fail(
                     config.getBool("cluster-enabled")
                             ? "ERR REPLICAOF not allowed in cluster mode."
@@ -178,7 +170,7 @@ public final class ReplicationCommands {
             call.out().ok();
             return;
         }
-        if (call.session().kind == Session.Kind.REPLICA) {
+        if (call.session().kind() == Session.Kind.REPLICA) {
             call.fail("ERR Command is not valid when client is a replica.");
             return;
         }
@@ -206,7 +198,8 @@ public final class ReplicationCommands {
     }
 
     private static String describe(Session session) {
-        return "id=" + session.id() + " addr=" + session.connection().remoteAddress() + " name=" + session.options.name;
+        return "id=" + session.id() + " addr=" + session.connection().remoteAddress() + " name="
+                + session.options.name();
     }
 
     private void role(Call call) {
@@ -235,8 +228,8 @@ public final class ReplicationCommands {
         out.bulk("slave");
         out.bulk(String.valueOf(state.masterHost()));
         out.integer(state.masterPort());
-        out.bulk(state.link.name().toLowerCase(Locale.ROOT));
-        out.integer(state.link == LinkState.CONNECTED ? dataset.changes.offset() : -1);
+        out.bulk(state.link().state().name().toLowerCase(Locale.ROOT));
+        out.integer(state.isLinkUp() ? dataset.changes.offset() : -1);
     }
 
     // ------------------------------------------------------------------ waiting for replicas
@@ -291,7 +284,7 @@ public final class ReplicationCommands {
                     + " just local and are not propagated.");
             return;
         }
-        if (own > 0 && !dataset.appendOnly.enabled) {
+        if (own > 0 && !dataset.appendOnly.isEnabled()) {
             call.fail(AckWait.NO_FILE);
             return;
         }
@@ -302,7 +295,7 @@ public final class ReplicationCommands {
     // ------------------------------------------------------------------ commands from replicas
 
     private void psync(Call call) {
-        if (call.session().kind == Session.Kind.REPLICA) {
+        if (call.session().kind() == Session.Kind.REPLICA) {
             return; // already a replica: ignore the repeated request
         }
         long offset = call.integerArg(2);
@@ -321,14 +314,14 @@ public final class ReplicationCommands {
     }
 
     private static String port(Session replica) {
-        int port = replica.replica.listeningPort;
+        int port = replica.replica.listeningPort();
         return port == 0 ? "<unknown-replica-port>" : Integer.toString(port);
     }
 
     private boolean promoteForFailover(Call call, String replid) {
         ReplicationState state = dataset.replication;
         log.log(Level.WARNING, "Failover request received for replid " + replid + ".");
-        if (dataset.control.managed) {
+        if (dataset.control.isManaged()) {
             call.fail("ERR PSYNC FAILOVER is not allowed, because this server's role comes from the map.");
             return false;
         }
@@ -347,24 +340,24 @@ public final class ReplicationCommands {
 
     private void sync(Call call, boolean bare, String replid, long offset) {
         Session session = call.session();
-        if (session.kind == Session.Kind.REPLICA) {
+        if (session.kind() == Session.Kind.REPLICA) {
             return;
         }
         if (failover.isInProgress()) {
             call.fail("NOMASTERLINK Can't SYNC while failing over");
             return;
         }
-        String fenced = control.links().refusal(session.replica.identity);
+        String fenced = control.links().refusal(session.replica.identity());
         if (fenced != null) {
             call.fail("NOMASTERLINK " + fenced);
             return;
         }
-        if (call.onReplica() && dataset.replication.link != LinkState.CONNECTED) {
+        if (call.onReplica() && !dataset.replication.isLinkUp()) {
             call.fail("NOMASTERLINK Can't SYNC while not connected with my master");
             return;
         }
         if (call.onReplica()
-                && dataset.control.managed
+                && dataset.control.isManaged()
                 && replid.equals(dataset.replication.replid())
                 && offset > dataset.changes.offset() + 1) {
             // The sender has received the map that promotes this server first. It can resume after the promotion.
@@ -375,7 +368,7 @@ public final class ReplicationCommands {
             call.fail("ERR SYNC and PSYNC are invalid with pending output");
             return;
         }
-        if (session.replica.contents != SnapshotContents.ALL && !session.replica.eof) {
+        if (session.replica.contents() != SnapshotContents.ALL && !session.replica.eof()) {
             call.fail("ERR Filtered replica requires EOF capability");
             return;
         }
@@ -389,16 +382,11 @@ public final class ReplicationCommands {
         if (handed == null) {
             return;
         }
-        session.kind = Session.Kind.REPLICA;
+        session.becomeReplica();
         ReplicaDetails details = session.replica;
-        ServerVersion version = details.version();
-        boolean valkeyFormat = details.contents == SnapshotContents.ALL
-                && details.eof
-                && version != null
-                && RdbVersion.of(version) == RdbVersion.VALKEY_9;
-        SnapshotContents contents = valkeyFormat ? SnapshotContents.ALL_FOR_VALKEY : details.contents;
+        SnapshotContents contents = details.contents();
         ReplicaProfile profile = new ReplicaProfile(
-                version,
+                details.version(),
                 Objects.requireNonNull(ServerVersion.parse(config.getString("repl-assumed-replica-version"))),
                 DatasetFeatures.of(
                         contents, dataset.keyspace, dataset.persistence.functionLibraries, call.nowMillis()));
@@ -407,21 +395,21 @@ public final class ReplicationCommands {
                 handed.socket(),
                 handed.unread(),
                 host(session),
-                details.listeningPort,
-                details.eof,
-                details.psync2,
+                details.listeningPort(),
+                details.eof(),
+                details.psync2(),
                 bareSync,
                 replid,
                 offset,
-                details.rdbOnly,
+                details.rdbOnly(),
                 contents,
                 profile,
-                details.identity != null));
+                details.identity() != null));
     }
 
     /** Returns the replica's announced IP address, or its remote address if it announced none. */
     private static String host(Session session) {
-        String announced = session.replica.announcedIp;
+        String announced = session.replica.announcedIp();
         String remote = session.connection().remoteAddress();
         return announced != null && !announced.isEmpty() ? announced : remote.substring(0, remote.lastIndexOf(':'));
     }
@@ -453,7 +441,7 @@ public final class ReplicationCommands {
                 }
                 return;
             }
-            String error = option(call, i, details);
+            String error = details.announce(call.args(), i);
             if (error != null) {
                 call.fail(error);
                 return;
@@ -483,11 +471,11 @@ public final class ReplicationCommands {
         }
         CopyIdentity identity =
                 new CopyIdentity(args.text(2), epoch, args.text(4), args.text(5), args.text(6), startId, member);
-        String refusal = call.session().kind == Session.Kind.NORMAL
+        String refusal = call.session().kind() == Session.Kind.NORMAL
                 ? control.links().refusal(identity)
                 : "REPLCONF QUORUM must precede PSYNC";
         if (refusal == null) {
-            call.session().replica.identity = identity;
+            call.session().replica.identify(identity);
             call.out().ok();
         } else {
             call.fail("NOMASTERLINK " + refusal);
@@ -515,64 +503,5 @@ public final class ReplicationCommands {
                     call.session().id(), call.args().text(2), offset));
             outbox.sendChanges(); // the request must not wait for the disk of a demoted master
         }
-    }
-
-    private static @Nullable String option(Call call, int i, ReplicaDetails details) {
-        String value = call.args().text(i + 1);
-        switch (call.args().text(i).toLowerCase(Locale.ROOT)) {
-            case "listening-port" -> {
-                if (!call.args().isInteger(i + 1)) {
-                    return Errors.NOT_AN_INTEGER;
-                }
-                details.listeningPort = (int) call.args().integer(i + 1);
-            }
-            case "ip-address" -> {
-                if (value.length() > ANNOUNCED_IP_BYTES_MAX) {
-                    return "ERR REPLCONF ip-address provided by replica instance is too long: " + value.length()
-                            + " bytes";
-                }
-                details.announcedIp = value;
-            }
-            case "capa" -> {
-                details.eof |= call.args().is(i + 1, "eof");
-                details.psync2 |= call.args().is(i + 1, "psync2");
-                details.vedette |= call.args().is(i + 1, ReplicaProfile.CAPABILITY);
-            }
-            case "version" -> {
-                Matcher parts = VERSION.matcher(value);
-                if (!parts.matches()) {
-                    return "ERR Unrecognized version format: " + value;
-                }
-                details.valkeyVersion =
-                        ServerVersion.valkey(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
-            }
-            case "rdb-only" -> {
-                if (!call.args().isInteger(i + 1)) {
-                    return Errors.NOT_AN_INTEGER;
-                }
-                long number = call.args().integer(i + 1);
-                if (number != 0 && number != 1) {
-                    return "ERR value is out of range, value must between 0 and 1";
-                }
-                details.rdbOnly = number == 1;
-            }
-            case "rdb-filter-only" -> {
-                List<String> filters = Words.split(value);
-                if (filters == null) {
-                    return "ERR Missing rdb-filter-only values";
-                }
-                details.contents = SnapshotContents.NOTHING;
-                for (String filter : filters) {
-                    if (!filter.equalsIgnoreCase("functions")) {
-                        return "ERR Unsupported rdb-filter-only option: " + filter;
-                    }
-                    details.contents = SnapshotContents.FUNCTIONS;
-                }
-            }
-            default -> {
-                return "ERR Unrecognized REPLCONF option: " + call.args().text(i);
-            }
-        }
-        return null;
     }
 }

@@ -190,9 +190,9 @@ public final class FunctionCommands {
     private void awaitLibraries(Call call) {
         Verdict verdict = dataset.gate.checkRound(changeRound);
         if (verdict == Verdict.DELAY) {
-            call.session().commitRound = Math.max(call.session().commitRound, changeRound);
-        } else if (verdict == Verdict.DISCARD && dataset.control.refusal != null) {
-            call.fail(dataset.control.refusal);
+            call.session().awaitRound(changeRound);
+        } else if (verdict == Verdict.DISCARD && dataset.control.refusal() != null) {
+            call.fail(dataset.control.refusal());
         }
     }
 
@@ -411,7 +411,7 @@ public final class FunctionCommands {
     private @Nullable List<byte[]> sources(Call call) {
         List<byte[]> sources = new ArrayList<>();
         try {
-            DumpPayload.readFunctions(call.bytes(2), !persistence.skipChecksumValidation, sources::add);
+            DumpPayload.readFunctions(call.bytes(2), !persistence.skipsChecksums(), sources::add);
             return sources;
         } catch (RdbFormatException bad) {
             switch (bad.kind()) {

@@ -73,10 +73,10 @@ final class Libraries {
 
     /** Recompiles the libraries if loading a dump has replaced their sources. */
     private void syncWithDump() {
-        if (version == persistence.functionLibrariesVersion) {
+        if (version == persistence.functionLibrariesVersion()) {
             return;
         }
-        version = persistence.functionLibrariesVersion;
+        version = persistence.functionLibrariesVersion();
         releaseAll();
         for (byte[] source : persistence.functionLibraries) {
             try {
@@ -106,7 +106,7 @@ final class Libraries {
         List<byte[]> sources = new ArrayList<>();
         byName.values().forEach(library -> sources.add(library.source()));
         persistence.setFunctionLibraries(sources);
-        version = persistence.functionLibrariesVersion;
+        version = persistence.functionLibrariesVersion();
     }
 
     // ------------------------------------------------------------------ loading
@@ -214,7 +214,7 @@ final class Libraries {
             publish();
         } else {
             persistence.addFunctionLibrary(source);
-            version = persistence.functionLibrariesVersion;
+            version = persistence.functionLibrariesVersion();
         }
         return library.name();
     }

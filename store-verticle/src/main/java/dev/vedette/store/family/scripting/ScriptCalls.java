@@ -30,7 +30,7 @@ final class ScriptCalls {
         this.stats = stats;
         this.commands = commands;
         this.session = new Session(0, new NoConnection(), clock.startMillis());
-        session.authenticated = true;
+        session.trust();
     }
 
     Session session() {
@@ -39,10 +39,7 @@ final class ScriptCalls {
 
     /** Prepares the session for a script run by this client. */
     void begin(Session caller) {
-        session.caller = caller;
-        session.kind = caller.kind;
-        session.account = caller.account;
-        session.database = caller.database;
+        session.actFor(caller);
         session.replies().setProtocol(2);
     }
 
@@ -76,7 +73,7 @@ final class ScriptCalls {
         run.wrote |= command.has(CommandFlag.WRITE);
         keyspace.setNowMillis(run.clockMillis); // a command before may have read the clock
         dispatcher.runner().executeForScript(session, command, args);
-        if (run.caller.tracking != null && command.has(CommandFlag.READONLY)) {
+        if (run.caller.tracking() != null && command.has(CommandFlag.READONLY)) {
             dispatcher.runner().trackKeys(run.caller, command, args);
         }
         Replies replies = session.replies();
@@ -99,7 +96,7 @@ final class ScriptCalls {
         if (dispatcher.checks().isStale() && !command.has(CommandFlag.STALE)) {
             return "ERR Can not execute the command on a stale replica";
         }
-        boolean fromMaster = run.caller.kind == Session.Kind.MASTER;
+        boolean fromMaster = run.caller.kind() == Session.Kind.MASTER;
         String denied = fromMaster ? null : dispatcher.accessControl().scriptRefusal(session, command, args);
         if (denied != null) {
             return denied;

@@ -20,6 +20,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -174,7 +175,7 @@ public final class ScriptCommands {
      * refused.
      */
     private static boolean refusesToDebug(Call call) {
-        if (!call.session().options.debugsScripts) {
+        if (!call.session().options.has(Flag.DEBUGS_SCRIPTS)) {
             return false;
         }
         if (call.mayBlock()) {
@@ -274,11 +275,11 @@ public final class ScriptCommands {
         } else if (call.argc() == 4 && !call.args().is(3, "lua")) {
             call.fail("ERR No scripting engine found with name '" + call.args().text(3) + "' to enable debug");
         } else if (call.args().is(2, "no")) {
-            call.session().options.debugsScripts = false;
+            call.session().options.set(Flag.DEBUGS_SCRIPTS, false);
             call.out().ok();
         } else if (call.args().is(2, "yes") || call.args().is(2, "sync")) {
             // redis-cli --ldb ignores this reply and sends the script anyway.
-            call.session().options.debugsScripts = true;
+            call.session().options.set(Flag.DEBUGS_SCRIPTS, true);
             call.fail("ERR this server has no debugger: scripts are refused on this connection until SCRIPT DEBUG NO");
         } else {
             call.fail("ERR Use SCRIPT DEBUG YES/SYNC/NO");

@@ -132,7 +132,7 @@ public final class Scripting implements Scripts {
     public boolean propagates() {
         ScriptRun run = current;
         // In quorum mode every write must reach the replicas, or a failover would lose it.
-        return run == null || run.propagates || dataset.control.writeQuorum;
+        return run == null || run.propagates || dataset.control.hasWriteQuorum();
     }
 
     @Override
@@ -276,7 +276,7 @@ public final class Scripting implements Scripts {
     }
 
     boolean isReplicated() {
-        return dataset.replication.streamKept;
+        return dataset.replication.isStreamKept();
     }
 
     String reportedVersion() {
@@ -560,7 +560,7 @@ public final class Scripting implements Scripts {
         if (run == null) {
             return "NOTBUSY No scripts in execution right now.";
         }
-        if (run.caller.kind == Session.Kind.MASTER) {
+        if (run.caller.kind() == Session.Kind.MASTER) {
             return "UNKILLABLE The busy script was sent by a master instance in the context of replication and cannot be"
                     + " killed.";
         }

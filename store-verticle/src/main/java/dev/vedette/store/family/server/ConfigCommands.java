@@ -138,7 +138,9 @@ public final class ConfigCommands {
             call.fail("ERR syntax error");
             return;
         }
-        if (dataset.persistence.loading && !dataset.persistence.loadingFromMaster && sets(call, "appendonly")) {
+        if (dataset.persistence.load.isBlocking()
+                && !dataset.persistence.load.isFromMaster()
+                && sets(call, "appendonly")) {
             call.fail(Errors.LOADING); // the directive selects the files that are being loaded
             return;
         }
@@ -148,7 +150,7 @@ public final class ConfigCommands {
             return;
         }
         Future<Void> commit = sets(call, "write-quorum") ? quorumCommit() : Future.succeededFuture();
-        if (call.mayBlock() && !(commit.isComplete() && endpoints.listening.isComplete())) {
+        if (call.mayBlock() && !(commit.isComplete() && endpoints.listening().isComplete())) {
             replyWhenApplied(call, commit);
             return;
         }
@@ -162,11 +164,11 @@ public final class ConfigCommands {
 
     /** Returns the outcome of the pending change of the write quorum, which an earlier command may have requested. */
     private Future<Void> quorumCommit() {
-        if (dataset.control.quorumChange.isComplete()) {
+        if (dataset.control.quorumChange().isComplete()) {
             return Future.succeededFuture();
         }
         Promise<Void> outcome = Promise.promise();
-        dataset.control.quorumChange.onSuccess(outcome::tryComplete).onFailure(outcome::tryFail);
+        dataset.control.quorumChange().onSuccess(outcome::tryComplete).onFailure(outcome::tryFail);
         instance.clock.after(COMMIT_MILLIS_MAX, () -> outcome.tryFail(NOT_COMMITTED));
         return outcome.future();
     }
@@ -183,7 +185,7 @@ public final class ConfigCommands {
     /** Delays the reply until a new write quorum is committed and a new address is bound, as the client may rely on either. */
     private void replyWhenApplied(Call call, Future<Void> commit) {
         PendingReply reply = new PendingReply(call, !commit.isComplete());
-        Future<?> applied = endpoints.listening.isComplete() ? commit : Future.all(commit, endpoints.listening);
+        Future<?> applied = endpoints.listening().isComplete() ? commit : Future.all(commit, endpoints.listening());
         applied.onComplete(result -> reply.complete(
                 result.succeeded()
                         ? null
@@ -194,8 +196,8 @@ public final class ConfigCommands {
         call.stats().reset();
         users.acl().denials().reset();
         dataset.replication.resetCounts();
-        dataset.persistence.saves = 0;
-        dataset.appendOnly.rewrites = 0;
+        dataset.persistence.bgsave.resetRuns();
+        dataset.appendOnly.rewrite.resetRuns();
         for (Command command : call.commands().declared()) {
             command.stats.reset();
         }

@@ -211,7 +211,7 @@ public final class DebugCommands {
                     + call.args().text(1) + "'. Try DEBUG HELP.");
             return;
         }
-        if (dataset.control.writeQuorum && CHANGE_ONE_COPY.contains(name)) {
+        if (dataset.control.hasWriteQuorum() && CHANGE_ONE_COPY.contains(name)) {
             call.fail(
                     "ERR DEBUG " + name.toUpperCase(Locale.ROOT)
                             + " is not allowed in quorum mode, because it could make"
@@ -373,7 +373,7 @@ public final class DebugCommands {
     private void clusterFingerprint(Call call) {
         if (call.inClusterMode()) {
             call.out()
-                    .integer(String.valueOf(dataset.control.clusterInfo.get().get("cluster_id"))
+                    .integer(String.valueOf(dataset.control.clusterInfo().get("cluster_id"))
                                     .hashCode()
                             & 0xffff);
         } else {
@@ -415,7 +415,7 @@ public final class DebugCommands {
     }
 
     private void setSkipChecksumValidation(Call call) {
-        dataset.persistence.skipChecksumValidation = !call.args().is(2, "0");
+        dataset.persistence.skipChecksums(!call.args().is(2, "0"));
         call.out().ok();
     }
 

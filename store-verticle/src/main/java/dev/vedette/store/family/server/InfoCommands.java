@@ -157,7 +157,7 @@ public final class InfoCommands {
     /** Returns Valkey's TLS section, which follows those of Redis, or an empty string if the process does not use TLS. */
     private String tlsSection(String separator) {
         StringBuilder fields = new StringBuilder();
-        TlsInfo.fields(endpoints.encryption.get(), instance.clock.nowMillis())
+        TlsInfo.fields(endpoints.encryption(), instance.clock.nowMillis())
                 .forEach((name, value) ->
                         fields.append(name).append(':').append(value).append("\r\n"));
         return fields.isEmpty() ? "" : separator + "# TLS\r\n" + fields;

@@ -21,13 +21,15 @@ import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.state.change.LinkHistory;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientState;
-import dev.vedette.store.state.client.PubSub;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.AppendOnlyState;
+import dev.vedette.store.state.disk.LoadState;
 import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryUse;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Subscriptions;
 import dev.vedette.store.state.stats.CommandLog;
 import dev.vedette.store.state.stats.CommandLogs;
 import dev.vedette.store.state.stats.Counter;
@@ -224,14 +226,14 @@ final class InfoReport {
         long maxInput = 0;
         long maxOutput = 0;
         for (Session session : clients.registry.all()) {
-            if (session.kind != Session.Kind.REPLICA) {
+            if (session.kind() != Session.Kind.REPLICA) {
                 connected++;
             }
             subscribed += session.isSubscribed() ? 1 : 0;
-            watching += session.watched == null ? 0 : 1;
-            Session.Wait wait = session.waiting;
-            blocked += session.postponed ? 1 : 0;
-            if (wait != null && !session.options.voter) {
+            watching += session.watched() == null ? 0 : 1;
+            Session.Wait wait = session.waiting();
+            blocked += session.isPostponed() ? 1 : 0;
+            if (wait != null && !session.options.has(Flag.VOTER)) {
                 blocked++;
                 withDeadline += wait.deadlineMillis() == Long.MAX_VALUE ? 0 : 1;
             }
@@ -329,27 +331,28 @@ final class InfoReport {
 
     private void persistence() {
         PersistenceState state = dataset.persistence;
+        LoadState.Progress load = state.load.progress();
         long now = instance.clock.nowMillis();
-        field("loading", state.loading && !state.asyncLoading);
-        field("async_loading", state.asyncLoading);
+        field("loading", state.load.isBlocking() && !state.load.isAsync());
+        field("async_loading", state.load.isAsync());
         snapshot(state);
-        field("rdb_changes_since_last_save", state.dirty);
+        field("rdb_changes_since_last_save", state.dirty());
         field("rdb_bgsave_in_progress", state.isSnapshotInProgress());
-        field("rdb_last_save_time", state.lastSaveMillis / 1000);
-        field("rdb_last_bgsave_status", state.lastBgsaveFailed ? "err" : "ok");
-        field("rdb_last_bgsave_time_sec", state.lastBgsaveSeconds);
+        field("rdb_last_save_time", state.lastSaveMillis() / 1000);
+        field("rdb_last_bgsave_status", state.bgsave.hasFailed() ? "err" : "ok");
+        field("rdb_last_bgsave_time_sec", state.bgsave.lastSeconds());
         field(
                 "rdb_current_bgsave_time_sec",
-                state.isSnapshotInProgress() ? (now - state.snapshotStartMillis()) / 1000 : -1);
-        field("rdb_saves", state.saves);
-        field("rdb_last_cow_size", state.lastLeftBytes);
-        field("rdb_last_load_keys_expired", state.lastLoadKeysExpired);
-        field("rdb_last_load_keys_loaded", state.lastLoadKeysLoaded);
+                state.isSnapshotInProgress() ? (now - state.snapshot().startMillis()) / 1000 : -1);
+        field("rdb_saves", state.bgsave.runs());
+        field("rdb_last_cow_size", state.lastLeftBytes());
+        field("rdb_last_load_keys_expired", load.expiredKeys());
+        field("rdb_last_load_keys_loaded", load.keys());
         appendOnly();
         zeros("module_fork_in_progress", "module_fork_last_cow_size");
         appendOnlySizes();
-        if (state.loading || state.asyncLoading) {
-            loading(state, now);
+        if (state.isLoading()) {
+            loading(load, now);
         }
     }
 
@@ -359,9 +362,8 @@ final class InfoReport {
      */
     private void snapshot(PersistenceState state) {
         long left = state.isSnapshotInProgress() ? dataset.keyspace.copyOnWriteBytes() : 0;
-        boolean toFile = state.bgsaveInProgress;
-        long processed = toFile ? state.saveKeysProcessed : state.streamKeysProcessed();
-        long total = toFile ? state.saveKeysTotal : state.streamKeysTotal();
+        long processed = state.snapshot().writtenKeys().getAsLong();
+        long total = state.snapshot().keys();
         field("current_cow_peak", left);
         field("current_cow_size", left);
         zeros("current_cow_size_age");
@@ -372,41 +374,39 @@ final class InfoReport {
 
     private void appendOnly() {
         AppendOnlyState state = dataset.appendOnly;
-        field("aof_enabled", state.enabled);
-        field("aof_rewrite_in_progress", state.rewriteInProgress);
-        field("aof_rewrite_scheduled", state.rewriteScheduled);
-        field("aof_last_rewrite_time_sec", state.lastRewriteSeconds);
-        field(
-                "aof_current_rewrite_time_sec",
-                state.rewriteInProgress ? (instance.clock.nowMillis() - state.rewriteStartMillis) / 1000 : -1);
-        field("aof_last_bgrewrite_status", state.lastRewriteFailed ? "err" : "ok");
-        field("aof_rewrites", state.rewrites);
-        field("aof_rewrites_consecutive_failures", state.consecutiveFailures);
-        field("aof_last_write_status", state.writeError == null ? "ok" : "err");
-        field("aof_last_cow_size", dataset.persistence.lastLeftBytes);
+        field("aof_enabled", state.isEnabled());
+        field("aof_rewrite_in_progress", state.rewrite.isRunning());
+        field("aof_rewrite_scheduled", state.rewrite.isScheduled());
+        field("aof_last_rewrite_time_sec", state.rewrite.lastSeconds());
+        field("aof_current_rewrite_time_sec", state.rewrite.currentSeconds(instance.clock.nowMillis()));
+        field("aof_last_bgrewrite_status", state.rewrite.hasFailed() ? "err" : "ok");
+        field("aof_rewrites", state.rewrite.runs());
+        field("aof_rewrites_consecutive_failures", state.consecutiveFailures());
+        field("aof_last_write_status", state.writeError() == null ? "ok" : "err");
+        field("aof_last_cow_size", dataset.persistence.lastLeftBytes());
     }
 
     /** Writes the AOF sizes. As in Redis, they follow the other fields and appear only while the AOF is enabled. */
     private void appendOnlySizes() {
         AppendOnlyState state = dataset.appendOnly;
-        if (state.enabled) {
-            field("aof_current_size", state.currentBytes);
-            field("aof_base_size", state.rewrittenBytes);
-            field("aof_pending_rewrite", state.rewriteScheduled);
-            field("aof_buffer_length", state.waitingBytes);
+        if (state.isEnabled()) {
+            field("aof_current_size", state.currentBytes());
+            field("aof_base_size", state.rewrittenBytes());
+            field("aof_pending_rewrite", state.rewrite.isScheduled());
+            field("aof_buffer_length", state.waitingBytes());
             zeros("aof_pending_bio_fsync");
-            field("aof_delayed_fsync", state.delayedSyncs);
+            field("aof_delayed_fsync", state.delayedSyncs());
             field("aof_write_overdue", state.progress.isLate() ? 1 : 0);
         }
     }
 
-    private void loading(PersistenceState state, long now) {
-        long read = state.loadReadBytes;
-        long total = state.loadTotalBytes;
-        long elapsedSeconds = (now - state.loadStartMillis) / 1000;
-        field("loading_start_time", state.loadStartMillis / 1000);
+    private void loading(LoadState.Progress load, long now) {
+        long read = load.readBytes();
+        long total = load.totalBytes();
+        long elapsedSeconds = (now - load.startMillis()) / 1000;
+        field("loading_start_time", load.startMillis() / 1000);
         field("loading_total_bytes", total);
-        field("loading_rdb_used_mem", state.loadUsedMemoryBytes);
+        field("loading_rdb_used_mem", load.usedMemoryBytes());
         field("loading_loaded_bytes", read);
         field("loading_loaded_perc", ReadableNumbers.fixed(total == 0 ? 0 : 100.0 * read / total, 2));
         field("loading_eta_seconds", elapsedSeconds == 0 ? 1 : elapsedSeconds * Math.max(1, total - read) / (read + 1));
@@ -453,11 +453,15 @@ final class InfoReport {
         field("current_eviction_exceeded_time", stats.currentEvictionExceededMillis(instance.clock.nowMillis()));
         field("keyspace_hits", Counter.KEYSPACE_HITS);
         field("keyspace_misses", Counter.KEYSPACE_MISSES);
-        field("pubsub_channels", clients.pubSub.all(PubSub.Kind.CHANNEL).size());
-        field("pubsub_patterns", clients.pubSub.all(PubSub.Kind.PATTERN).size());
-        field("pubsubshard_channels", clients.pubSub.all(PubSub.Kind.SHARD).size());
+        field("pubsub_channels", clients.pubSub.all(Subscriptions.Kind.CHANNEL).size());
+        field("pubsub_patterns", clients.pubSub.all(Subscriptions.Kind.PATTERN).size());
+        field(
+                "pubsubshard_channels",
+                clients.pubSub.all(Subscriptions.Kind.SHARD).size());
         zeros("latest_fork_usec");
-        field("total_forks", dataset.persistence.saves + dataset.appendOnly.rewrites); // threads replace Redis's forks
+        field(
+                "total_forks",
+                dataset.persistence.bgsave.runs() + dataset.appendOnly.rewrite.runs()); // threads replace Redis's forks
         field("migrate_cached_sockets", otherServers.kept());
         zeros(
                 "slave_expires_tracked_keys",
@@ -514,23 +518,23 @@ final class InfoReport {
             masterLink(state, offset);
         }
         replicas(state);
-        field("master_failover_state", state.failoverState);
+        field("master_failover_state", state.failoverState());
         field("master_replid", state.replid());
         field("master_replid2", state.replid2());
         field("master_repl_offset", offset);
         field("second_repl_offset", state.secondOffset());
-        boolean backlog = state.backlog.active();
-        long first = backlog ? state.backlog.firstByteOffset() : 0;
+        boolean backlog = state.backlog().active();
+        long first = backlog ? state.backlog().firstByteOffset() : 0;
         field("repl_backlog_active", backlog);
         field("repl_backlog_size", instance.config.getLong("repl-backlog-size"));
         field("repl_backlog_first_byte_offset", first);
         field("repl_backlog_histlen", backlog ? Math.max(0, offset - first + 1) : 0);
-        dataset.control.info.get().forEach(this::field);
-        if (state.replacedDataFile != null) {
-            field("replaced_data_file", state.replacedDataFile);
+        dataset.control.info().forEach(this::field);
+        if (state.replacedDataFile() != null) {
+            field("replaced_data_file", state.replacedDataFile());
         }
-        if (state.replacedDataError != null) {
-            field("replaced_data_error", state.replacedDataError);
+        if (state.replacedDataError() != null) {
+            field("replaced_data_error", state.replacedDataError());
         }
         if (state.lostFiles() > 0) {
             field("lost_writes", state.lostWrites());
@@ -548,35 +552,35 @@ final class InfoReport {
 
     private void masterLink(ReplicationState state, long offset) {
         long now = instance.clock.nowMillis();
-        boolean up = state.link == LinkState.CONNECTED;
+        boolean up = state.isLinkUp();
         field("master_host", String.valueOf(state.masterHost()));
         field("master_port", state.masterPort());
         field("master_link_status", up ? "up" : "down");
-        field("master_last_io_seconds_ago", up ? secondsSince(state.lastIoMillis, now) : -1);
-        field("master_sync_in_progress", state.link == LinkState.SYNC);
-        field("slave_read_repl_offset", state.isEmptied() ? 1 : Math.max(state.readOffset, offset));
+        field("master_last_io_seconds_ago", up ? secondsSince(state.link().lastIoMillis(), now) : -1);
+        field("master_sync_in_progress", state.link().state() == LinkState.SYNC);
+        field("slave_read_repl_offset", state.isEmptied() ? 1 : Math.max(state.readOffset(), offset));
         field("slave_repl_offset", state.isEmptied() ? 1 : offset);
-        if (state.link == LinkState.SYNC) {
-            long total = state.syncTotalBytes;
-            long read = state.syncReadBytes;
+        if (state.link().state() == LinkState.SYNC) {
+            long total = state.link().syncTotalBytes();
+            long read = state.link().syncReadBytes();
             field("master_sync_total_bytes", total);
             field("master_sync_read_bytes", read);
             field("master_sync_left_bytes", total - read);
             field("master_sync_perc", ReadableNumbers.fixed(total == 0 ? 0 : 100.0 * read / total, 2));
-            field("master_sync_last_io_seconds_ago", secondsSince(state.lastIoMillis, now));
+            field("master_sync_last_io_seconds_ago", secondsSince(state.link().lastIoMillis(), now));
         }
         if (!up) {
             field(
                     "master_link_down_since_seconds",
-                    state.linkDownSinceMillis == 0 ? -1 : secondsSince(state.linkDownSinceMillis, now));
+                    state.linkDownSinceMillis() == 0 ? -1 : secondsSince(state.linkDownSinceMillis(), now));
         }
         // Every Sentinel implementation skips a replica with priority 0.
-        field("slave_priority", state.rejectedCommand == null ? instance.config.getLong("replica-priority") : 0);
+        field("slave_priority", state.rejectedCommand() == null ? instance.config.getLong("replica-priority") : 0);
         field("slave_read_only", instance.settings().replicaReadOnly);
         field("replica_announced", instance.config.getBool("replica-announced"));
-        if (state.rejectedCommand != null) {
+        if (state.rejectedCommand() != null) {
             field("replica_apply_failed", true);
-            field("replica_apply_failed_command", state.rejectedCommand);
+            field("replica_apply_failed_command", state.rejectedCommand());
         }
     }
 
@@ -686,7 +690,7 @@ final class InfoReport {
 
     private void cluster() {
         field("cluster_enabled", dataset.keyspace.isBySlot() ? 1 : 0);
-        dataset.control.clusterInfo.get().forEach((name, value) -> field(name, value.toString()));
+        dataset.control.clusterInfo().forEach((name, value) -> field(name, value.toString()));
     }
 
     // ------------------------------------------------------------------ keyspace

@@ -8,6 +8,7 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.List;
 import java.util.Set;
@@ -44,8 +45,8 @@ public final class MonitorCommands {
             return;
         }
         // As in Redis, a client that is already a monitor or a replica gets no reply.
-        if (session.kind == Session.Kind.NORMAL && monitors.add(session)) {
-            session.options.monitor = true;
+        if (session.kind() == Session.Kind.NORMAL && monitors.add(session)) {
+            session.options.set(Flag.MONITOR, true);
             call.out().ok();
         }
     }

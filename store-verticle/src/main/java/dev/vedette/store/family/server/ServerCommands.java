@@ -109,7 +109,7 @@ public final class ServerCommands {
             return;
         }
         for (int i = 0; i < call.keyspace().databaseCount(); i++) {
-            dataset.persistence.dirty += empty(call, call.db(i)); // count before the save below
+            dataset.persistence.countChanges(empty(call, call.db(i))); // count before the save below
         }
         call.propagation().force();
         afterFlushAll.run();

@@ -18,6 +18,7 @@ import dev.vedette.store.command.Help;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.sharding.ClusterMode;
 import dev.vedette.store.state.dataset.Dataset;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.topology.local.ToVoter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -183,8 +184,8 @@ public final class ClusterCommands {
     }
 
     private void readFromReplica(Call call, boolean on) {
-        if (handlers != null || call.session().options.followsRedirects) {
-            call.session().options.readsFromReplica = on;
+        if (handlers != null || call.session().options.has(Flag.FOLLOWS_REDIRECTS)) {
+            call.session().options.set(Flag.READS_FROM_REPLICA, on);
             call.out().ok();
         } else {
             call.fail(DISABLED);
@@ -192,7 +193,7 @@ public final class ClusterCommands {
     }
 
     private static void asking(Call call) {
-        call.session().options.askingCommands = call.inTransaction() ? 1 : 2;
+        call.session().options.beginAsking(call.inTransaction());
         call.out().ok();
     }
 

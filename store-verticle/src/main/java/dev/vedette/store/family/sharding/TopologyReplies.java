@@ -164,7 +164,7 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
             return "fail";
         }
         // The endpoint of this node is updated only periodically, and not during the initial load.
-        boolean loading = state.endpoint(node).loading() || (isSelf(node) && dataset.persistence.loading);
+        boolean loading = state.endpoint(node).loading() || (isSelf(node) && dataset.persistence.load.isBlocking());
         return loading ? "loading" : "online";
     }
 

@@ -86,7 +86,7 @@ public final class TransactionCommands {
             call.fail("ERR MULTI calls can not be nested");
             return;
         }
-        session.transaction = new Transaction();
+        session.beginTransaction();
         call.out().ok();
     }
 
@@ -101,7 +101,7 @@ public final class TransactionCommands {
 
     private void exec(Call call) {
         Session session = call.session();
-        Transaction transaction = session.transaction;
+        Transaction transaction = session.transaction();
         if (transaction == null) {
             call.fail("ERR EXEC without MULTI");
             return;
@@ -121,12 +121,12 @@ public final class TransactionCommands {
         int start = out.length();
         long taken = out.takenBytes();
         out.array(transaction.queued().size());
-        aofState.inTransaction = true;
+        aofState.deferRewrites(true);
         for (Args args : transaction.queued()) {
             call.dispatcher().runner().executeQueued(session, args);
         }
-        aofState.inTransaction = false;
-        if (session.waiting instanceof DeferredExec wait
+        aofState.deferRewrites(false);
+        if (session.waiting() instanceof DeferredExec wait
                 && (transaction.anyFlags() & CommandFlag.WRITE.bit()) == 0
                 && out.takenBytes() == taken
                 && out.lent().isEmpty()) {

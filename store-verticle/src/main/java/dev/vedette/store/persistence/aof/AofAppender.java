@@ -94,7 +94,7 @@ final class AofAppender implements ChangeStream.Recorder {
             running.timestamps = config.getBool("aof-timestamp-enabled");
             status.progress.setPolicy(policy);
             running.syncNow();
-            if (status.phase == Phase.ON) {
+            if (status.phase() == Phase.ON) {
                 deleteReplaced();
             }
         }
@@ -145,7 +145,7 @@ final class AofAppender implements ChangeStream.Recorder {
     }
 
     private void publishError() {
-        status.writeError = baseError != null ? baseError : appendError;
+        status.refuseWrites(baseError != null ? baseError : appendError);
     }
 
     void closeIncrement() {
@@ -161,7 +161,7 @@ final class AofAppender implements ChangeStream.Recorder {
         }
         submittedHistory = history.current();
         submittedSequence = changes.sequence();
-        status.currentBytes += length;
+        status.appended(length);
         if (waitingSinceMillis == 0) {
             waitingSinceMillis = now();
         }
@@ -178,7 +178,7 @@ final class AofAppender implements ChangeStream.Recorder {
         AofWriter source;
 
         private boolean isOn() {
-            return source == writer && status.phase == Phase.ON;
+            return source == writer && status.phase() == Phase.ON;
         }
 
         @Override
@@ -209,7 +209,7 @@ final class AofAppender implements ChangeStream.Recorder {
             }
             if (reason != null) {
                 log.log(WARNING, "Error writing to the AOF file: " + reason);
-            } else if (status.phase == Phase.ON) {
+            } else if (status.phase() == Phase.ON) {
                 log.log(WARNING, "AOF write error looks solved, Redis can write again.");
             }
             appendError = reason;
@@ -253,12 +253,12 @@ final class AofAppender implements ChangeStream.Recorder {
     }
 
     private void checkLateness(AofWriter running) {
-        if (running.pendingBytes() == 0 && (status.phase != Phase.ON || !awaitsFsync())) {
+        if (running.pendingBytes() == 0 && (status.phase() != Phase.ON || !awaitsFsync())) {
             waitingSinceMillis = 0;
         }
         boolean isLate = waitingSinceMillis != 0 && now() - waitingSinceMillis > LATE_MILLIS;
-        if (isLate && !late && status.phase == Phase.ON) {
-            status.delayedSyncs++;
+        if (isLate && !late && status.phase() == Phase.ON) {
+            status.countDelayedSync();
         }
         late = isLate;
         status.progress.setLate(isLate);
@@ -295,8 +295,8 @@ final class AofAppender implements ChangeStream.Recorder {
 
     void tick() {
         AofWriter running = writer;
-        if (running != null && status.phase != Phase.OFF) {
-            status.waitingBytes = running.pendingBytes();
+        if (running != null && status.isEnabled()) {
+            status.sampleQueue(running.pendingBytes());
             checkLateness(running);
             updateHistory();
         }
@@ -310,9 +310,9 @@ final class AofAppender implements ChangeStream.Recorder {
                 running.fsyncSuspended = false;
                 running.syncNow();
             }
-            if (status.phase == Phase.OFF) {
+            if (status.phase() == Phase.OFF) {
                 stopWriter(running);
-            } else if (status.phase == Phase.NEEDS_BASE) {
+            } else if (status.phase() == Phase.NEEDS_BASE) {
                 closeIncrement();
             }
         }
@@ -362,9 +362,9 @@ final class AofAppender implements ChangeStream.Recorder {
         stopWriter(running);
         boolean stopped = running.awaitStop();
         // The writer's own reports come too late for the replies that still wait.
-        if (failure.get() != null && status.phase == Phase.ON) {
+        if (failure.get() != null && status.phase() == Phase.ON) {
             log.log(WARNING, "The AOF may be incomplete: " + failure.get());
-            status.writeError = failure.get();
+            status.refuseWrites(failure.get());
             status.progress.markBroken();
         } else {
             status.progress.stop();

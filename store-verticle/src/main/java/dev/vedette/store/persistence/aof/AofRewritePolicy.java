@@ -30,10 +30,10 @@ final class AofRewritePolicy {
     /** Returns whether an automatic rewrite should start now. */
     boolean isDue(long nowMillis) {
         int percentage = config.getInt("auto-aof-rewrite-percentage");
-        if (percentage == 0 || status.currentBytes <= config.getLong("auto-aof-rewrite-min-size")) {
+        if (percentage == 0 || status.currentBytes() <= config.getLong("auto-aof-rewrite-min-size")) {
             return false;
         }
-        long growth = status.currentBytes * 100 / Math.max(1, status.rewrittenBytes) - 100;
+        long growth = status.currentBytes() * 100 / Math.max(1, status.rewrittenBytes()) - 100;
         if (growth < percentage || pausesAfterFailures(nowMillis)) {
             return false;
         }
@@ -43,7 +43,7 @@ final class AofRewritePolicy {
 
     /** Backs off after repeated failures, because each failed rewrite leaves another incremental file. */
     private boolean pausesAfterFailures(long nowMillis) {
-        if (status.consecutiveFailures < FAILURES_MAX) {
+        if (status.consecutiveFailures() < FAILURES_MAX) {
             pauseMinutes = 0;
             pausedUntilMillis = 0;
             return false;

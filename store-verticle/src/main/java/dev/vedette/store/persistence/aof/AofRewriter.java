@@ -92,9 +92,8 @@ final class AofRewriter {
         if (rewrite == null) {
             Rewrite requested = new Rewrite();
             rewrite = requested;
-            status.rewriteScheduled = false;
-            status.rewriteInProgress = true;
-            status.rewriteStartMillis = environment.wallMillis().getAsLong();
+            status.rewrite.unschedule();
+            status.rewrite.started(environment.wallMillis().getAsLong());
             betweenCommands.execute(() -> {
                 if (!requested.cancelled) {
                     start(requested);
@@ -110,9 +109,9 @@ final class AofRewriter {
     private void start(Rewrite starting) {
         starting.started = true;
         starting.isRdb = config.getBool("aof-use-rdb-preamble");
-        status.rewrites++;
+        status.rewrite.countRun();
         appender.writer().fsyncSuspended = config.getBool("no-appendfsync-on-rewrite");
-        if (status.phase != Phase.OFF) {
+        if (status.isEnabled()) {
             rotate(starting);
         }
         log.log(INFO, "Background append only file rewriting started by pid " + environment.pid());
@@ -137,7 +136,7 @@ final class AofRewriter {
                 .rotate(
                         starting.id,
                         head,
-                        status.phase == Phase.NEEDS_BASE,
+                        status.phase() == Phase.NEEDS_BASE,
                         appender.submitHistory(),
                         StreamMark.endOf(changes),
                         failure -> {
@@ -218,12 +217,9 @@ final class AofRewriter {
                 deleteBase();
                 return;
             }
-            status.currentBytes = size[0];
-            status.rewrittenBytes = size[0];
-            status.lastRewriteFailed = false;
-            status.consecutiveFailures = 0;
+            status.rewritten(size[0]);
             log.log(INFO, "Background AOF rewrite finished successfully");
-            if (status.phase == Phase.NEEDS_BASE && !ended.cancelled && appender.isAppending()) {
+            if (status.phase() == Phase.NEEDS_BASE && !ended.cancelled && appender.isAppending()) {
                 onBase.run();
             }
             rewriteEnded();
@@ -231,17 +227,15 @@ final class AofRewriter {
     }
 
     private void rewriteFailed(IOException failure) {
-        status.lastRewriteFailed = true;
-        status.consecutiveFailures++;
-        if (status.phase == Phase.NEEDS_BASE) {
+        status.rewriteFailed();
+        if (status.phase() == Phase.NEEDS_BASE) {
             onNoBase.accept(failure);
         }
     }
 
     private void rewriteEnded() {
         rewrite = null;
-        status.rewriteInProgress = false;
-        status.lastRewriteSeconds = (environment.wallMillis().getAsLong() - status.rewriteStartMillis) / 1000;
+        status.rewrite.ended(environment.wallMillis().getAsLong());
         appender.rewriteEnded();
     }
 }

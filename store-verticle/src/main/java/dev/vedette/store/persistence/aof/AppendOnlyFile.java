@@ -168,17 +168,18 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
                         StreamMark.endOf(changes),
                         verbatimBytes,
                         failure -> {
-                            if (status.phase != Phase.SUSPENDED) {
+                            if (status.phase() != Phase.SUSPENDED) {
                                 endStartUp(null); // CONFIG SET appendonly is allowed during the load
                             } else if (failure == null) {
-                                status.currentBytes = loaded.allBytes();
-                                status.rewrittenBytes = loaded.baseBytes();
-                                status.rewriteScheduled = loaded.needsRewrite();
+                                status.opened(loaded.baseBytes(), loaded.allBytes());
+                                if (loaded.needsRewrite()) {
+                                    status.rewrite.schedule();
+                                }
                                 appender.startAppending();
                                 appender.deleteReplaced();
                                 turnOn();
                             } else {
-                                status.phase = Phase.NEEDS_BASE;
+                                status.enter(Phase.NEEDS_BASE);
                                 baseFailed(failure);
                             }
                         });
@@ -212,15 +213,14 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     }
 
     private void enable(Phase first) {
-        status.enabled = true;
-        status.phase = first;
+        status.enter(first);
         if (!changes.isOpen()) {
             changes.open(changes.offset());
         }
     }
 
     private void turnOn() {
-        status.phase = Phase.ON;
+        status.enter(Phase.ON);
         appender.setBaseError(null);
         status.progress.start();
         appender.writer().syncNow();
@@ -233,7 +233,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     }
 
     private void setEnabled(boolean enabled) {
-        if (enabled == status.enabled) {
+        if (enabled == status.isEnabled()) {
             return;
         }
         flushChanges.run();
@@ -243,13 +243,13 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
             return;
         }
         enable(Phase.NEEDS_BASE);
-        status.rewriteScheduled = true;
-        if (persistence.bgsaveInProgress) {
+        status.rewrite.schedule();
+        if (persistence.bgsave.isRunning()) {
             log.log(
                     WARNING,
                     "AOF was enabled but there is already another background operation. An AOF background was"
                             + " scheduled to start when possible.");
-        } else if (status.inTransaction) {
+        } else if (status.defersRewrites()) {
             log.log(
                     WARNING,
                     "AOF was enabled during a transaction. An AOF background was scheduled to start when possible.");
@@ -259,14 +259,13 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     }
 
     private void disable() {
-        status.phase = Phase.OFF;
+        status.enter(Phase.OFF);
         unchangedSinceStart = false;
-        status.enabled = false;
-        status.rewriteScheduled = false;
+        status.rewrite.unschedule();
         status.progress.stop();
         appender.close();
         appender.setBaseError(null);
-        if (!replication.streamKept) {
+        if (!replication.isStreamKept()) {
             changes.close();
         }
         endStartUp(null);
@@ -274,10 +273,10 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
 
     /** Stops writing because a full sync is about to replace the dataset. The files keep the old dataset. */
     public void suspend() {
-        if (status.phase != Phase.OFF) {
+        if (status.isEnabled()) {
             flushChanges.run();
             rewriter.cancel();
-            status.phase = Phase.SUSPENDED;
+            status.enter(Phase.SUSPENDED);
             status.progress.stop();
             appender.closeIncrement();
         }
@@ -285,11 +284,11 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
 
     /** Starts a new base, because a full sync has replaced the dataset or was abandoned. */
     public void datasetReplaced() {
-        if (status.phase == Phase.SUSPENDED && !isStarting()) {
-            status.phase = Phase.NEEDS_BASE;
+        if (status.phase() == Phase.SUSPENDED && !isStarting()) {
+            status.enter(Phase.NEEDS_BASE);
             unchangedSinceStart = false;
             retryAtMillis = 0;
-            status.rewriteScheduled = true; // stays set while a cancelled rewrite is still ending
+            status.rewrite.schedule(); // stays set while a cancelled rewrite is still ending
             rewriter.startSoon();
         }
     }
@@ -302,7 +301,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     public boolean finish() {
         flushChanges.run();
         rewriter.cancel();
-        if (status.phase == Phase.NEEDS_BASE && !(unchangedSinceStart && persistence.dirty == 0)) {
+        if (status.phase() == Phase.NEEDS_BASE && !(unchangedSinceStart && persistence.dirty() == 0)) {
             log.log(WARNING, "Writing initial AOF, can't exit");
             return false;
         }
@@ -310,10 +309,10 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     }
 
     private void changesLost(String reason) {
-        if (status.phase == Phase.ON) {
+        if (status.phase() == Phase.ON) {
             log.log(WARNING, "The AOF is incomplete (" + reason + "). Writes are refused until a rewrite succeeds.");
             appender.setBaseError(reason);
-            status.phase = Phase.NEEDS_BASE;
+            status.enter(Phase.NEEDS_BASE);
             unchangedSinceStart = false;
             retryAtMillis = 0;
             status.progress.markBroken();
@@ -325,12 +324,12 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
 
     /** Handles BGREWRITEAOF. */
     public Began rewrite() {
-        status.consecutiveFailures = 0;
-        if (status.rewriteInProgress) {
+        status.forgetFailures();
+        if (status.rewrite.isRunning()) {
             return Began.ALREADY;
         }
-        if (persistence.bgsaveInProgress || status.inTransaction || status.phase == Phase.SUSPENDED) {
-            status.rewriteScheduled = true;
+        if (persistence.bgsave.isRunning() || status.defersRewrites() || status.phase() == Phase.SUSPENDED) {
+            status.rewrite.schedule();
             return Began.SCHEDULED;
         }
         rewriter.startSoon();
@@ -341,7 +340,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     private void baseFailed(IOException failure) {
         String reason = FileErrors.describe(failure);
         appender.setBaseError(reason);
-        retryAtMillis = now() + Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS << Math.min(6, status.consecutiveFailures));
+        retryAtMillis = now() + Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS << Math.min(6, status.consecutiveFailures()));
         if (isStarting()
                 && (failure instanceof AccessDeniedException || failure instanceof FileAlreadyExistsException)) {
             endStartUp("Can't open the append-only file " + reason);
@@ -361,15 +360,15 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
         if (!replication.isReplica() && !persistence.isLoading()) {
             datasetReplaced(); // in case a promotion has interrupted a full sync
         }
-        if (status.rewriteInProgress
-                || persistence.bgsaveInProgress
+        if (status.rewrite.isRunning()
+                || persistence.bgsave.isRunning()
                 || persistence.isLoading()
-                || status.phase == Phase.SUSPENDED) {
+                || status.phase() == Phase.SUSPENDED) {
             return;
         }
-        if (status.rewriteScheduled
-                || status.phase == Phase.NEEDS_BASE && now() >= retryAtMillis
-                || status.phase == Phase.ON && status.writeError == null && rewritePolicy.isDue(now())) {
+        if (status.rewrite.isScheduled()
+                || status.phase() == Phase.NEEDS_BASE && now() >= retryAtMillis
+                || status.phase() == Phase.ON && status.writeError() == null && rewritePolicy.isDue(now())) {
             rewriter.startSoon();
         }
     }

@@ -25,7 +25,7 @@ final class HistoryTracker {
     /** Returns the current history, or null if the server takes no part in replication. */
     @Nullable
     AofHistory current() {
-        if (!replication.streamKept) {
+        if (!replication.isStreamKept()) {
             return null;
         }
         if (replication.isReplica()) {

@@ -125,8 +125,7 @@ public final class DumpLoader {
 
     /** Makes clients get LOADING errors from now on, before the load itself starts. */
     public void announce() {
-        state.loadStartMillis = environment.wallMillis().getAsLong();
-        state.loading = true;
+        state.load.announce(environment.wallMillis().getAsLong());
     }
 
     /** Starts loading a file. {@code done} is called on the event loop. */
@@ -213,7 +212,7 @@ public final class DumpLoader {
     }
 
     private boolean usesChecksum() {
-        return config.getBool("rdbchecksum") && !state.skipChecksumValidation;
+        return config.getBool("rdbchecksum") && !state.skipsChecksums();
     }
 
     /** Records the outcome for a master's RDB, and returns whether it should be logged. */
@@ -237,18 +236,11 @@ public final class DumpLoader {
     /** Makes this load visible in INFO and to clients. */
     private void publish(Loading loading) {
         loading.published = true;
-        state.loadStartMillis = environment.wallMillis().getAsLong();
-        state.loadTotalBytes = loading.size();
-        state.loadReadBytes = 0;
-        state.loadUsedMemoryBytes = 0;
-        state.lastLoadKeysExpired = 0;
-        state.lastLoadKeysLoaded = 0;
-        state.loadingFromMaster = loading.purpose.comesFromMaster();
-        if (loading.purpose == Purpose.FULL_SYNC_ASIDE) {
-            state.asyncLoading = true;
-        } else {
-            state.loading = true;
-        }
+        state.load.begin(
+                environment.wallMillis().getAsLong(),
+                loading.size(),
+                loading.purpose.comesFromMaster(),
+                loading.purpose == Purpose.FULL_SYNC_ASIDE);
     }
 
     private static void drop(Outcome outcome) {
@@ -532,9 +524,7 @@ public final class DumpLoader {
             boolean more = readEntries(reader);
             bytesRead = reader.position();
             if (published) {
-                state.loadReadBytes = reader.position();
-                state.loadUsedMemoryBytes = builder.usedMemoryBytes();
-                state.lastLoadKeysLoaded = builder.keysLoaded();
+                state.load.advanced(reader.position(), builder.usedMemoryBytes(), builder.keysLoaded());
             }
             return more;
         }
@@ -594,13 +584,10 @@ public final class DumpLoader {
 
         private void end(Outcome outcome) {
             if (published) {
-                state.loading = false;
-                state.asyncLoading = false;
-                state.loadingFromMaster = false;
+                state.load.end();
             }
             if (outcome instanceof Outcome.Loaded(LoadedDump dump)) {
-                state.lastLoadKeysLoaded = dump.keysLoaded();
-                state.lastLoadKeysExpired = dump.dropped().size();
+                state.load.countKeys(dump.keysLoaded(), dump.dropped().size());
             }
             done.accept(outcome);
         }

@@ -9,11 +9,13 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.SavePoint;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.disk.PersistenceState.SnapshotProgress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,17 +60,10 @@ public final class Saving {
         this.state = state;
         this.environment = environment;
         this.point = point;
-        config.onChange(
-                changed -> {
-                    readSavePoints(changed, state);
-                    return null;
-                },
-                "save");
-        readSavePoints(config, state);
     }
 
-    private static void readSavePoints(ServerConfig config, PersistenceState state) {
-        state.hasSavePoints = !config.savePoints().isEmpty();
+    public boolean hasSavePoints() {
+        return !config.savePoints().isEmpty();
     }
 
     private long now() {
@@ -88,7 +83,7 @@ public final class Saving {
 
     /** Saves synchronously, blocking the event loop. Returns whether it succeeded. */
     public boolean save() {
-        state.saves++;
+        state.bgsave.countRun();
         DumpFile file = file("");
         try {
             file.open();
@@ -98,9 +93,7 @@ public final class Saving {
             file.discard();
             return false;
         }
-        state.dirty = 0;
-        state.lastSaveMillis = now();
-        state.lastBgsaveFailed = false;
+        state.saved(state.dirty(), now());
         return true;
     }
 
@@ -183,18 +176,6 @@ public final class Saving {
         copying.start();
     }
 
-    /** Starts a background save as soon as none is running (BGSAVE SCHEDULE, or BGSAVE inside MULTI). */
-    public void schedule() {
-        state.bgsaveScheduled = true;
-    }
-
-    /** Reverts {@link #schedule}. Returns false if no save was scheduled. */
-    public boolean unschedule() {
-        boolean wasScheduled = state.bgsaveScheduled;
-        state.bgsaveScheduled = false;
-        return wasScheduled;
-    }
-
     /** Called when a background save ends. */
     @FunctionalInterface
     interface Ended {
@@ -242,7 +223,7 @@ public final class Saving {
             Snapshot begun = snapshot;
             if (begun == null) {
                 ended.ended("cancelled", config.getPath("dbfilename"));
-            } else if (begun == running && !state.hasSavePoints) {
+            } else if (begun == running && !hasSavePoints()) {
                 begun.cancel();
             }
         }
@@ -251,20 +232,13 @@ public final class Saving {
     private Snapshot begin(DumpStyle style, Ended ended) {
         long began = now();
         DumpFile file = file("." + ++temporaryFiles);
-        state.saves++;
-        state.bgsaveInProgress = true;
-        state.bgsaveStartMillis = began;
-        dirtyAtCut = state.dirty;
+        AtomicLong written = new AtomicLong();
+        dirtyAtCut = state.dirty();
         lastTryMillis = began;
         Snapshot snapshot = Snapshot.of(
-                keyspace,
-                style,
-                file,
-                environment,
-                keys -> state.saveKeysProcessed = keys,
-                failure -> ended(failure, ended, file.file()));
+                keyspace, style, file, environment, written::set, failure -> ended(failure, ended, file.file()));
         running = snapshot;
-        state.saveKeysTotal = snapshot.keys();
+        state.bgsaveStarted(new SnapshotProgress(began, snapshot.keys(), written::get));
         log(INFO, "Background saving started by pid " + environment.pid());
         snapshot.start();
         return snapshot;
@@ -272,16 +246,10 @@ public final class Saving {
 
     private void ended(@Nullable Throwable failure, Ended listener, Path file) {
         running = null;
-        state.bgsaveInProgress = false;
-        state.lastLeftBytes = keyspace.copyOnWriteBytes();
-        state.lastBgsaveSeconds = (now() - state.bgsaveStartMillis) / 1000;
-        state.saveKeysProcessed = 0;
-        state.saveKeysTotal = 0;
+        state.bgsaveEnded(now(), keyspace.copyOnWriteBytes());
         if (failure == null) {
             log(INFO, "Background saving terminated with success");
-            state.dirty -= dirtyAtCut;
-            state.lastSaveMillis = now();
-            state.lastBgsaveFailed = false;
+            state.saved(dirtyAtCut, now());
         } else if (failure instanceof InterruptedException) {
             log(WARNING, "Background saving terminated by signal 10");
         } else {
@@ -289,7 +257,7 @@ public final class Saving {
                 environment.log().log(ERROR, "Bug while saving", failure);
             }
             log(WARNING, "Background saving error");
-            state.lastBgsaveFailed = true;
+            state.bgsave.recordOutcome(false);
         }
         listener.ended(failure == null ? null : reason(failure), file);
         while (running == null && !waiting.isEmpty()) {
@@ -318,7 +286,8 @@ public final class Saving {
     /** Wraps an RDB file received from the master. It becomes the dump once it is loaded. */
     public ReceivedDump received(Path file) {
         // If the file cannot be kept, mark the data dirty so that the next save point saves it.
-        return new ReceivedDump(config, environment, place, file, checked -> received = checked, () -> state.dirty++);
+        return new ReceivedDump(
+                config, environment, place, file, checked -> received = checked, () -> state.countChanges(1));
     }
 
     /** Makes a validated RDB from the master the dump, synchronously. Call before exiting without a save. */
@@ -336,18 +305,17 @@ public final class Saving {
             return;
         }
         long now = now();
-        boolean mayTry = !state.lastBgsaveFailed || now - lastTryMillis > RETRY_MILLIS;
+        boolean mayTry = !state.bgsave.hasFailed() || now - lastTryMillis > RETRY_MILLIS;
         for (SavePoint savePoint : config.savePoints()) {
             if (mayTry
-                    && state.dirty >= savePoint.changes()
-                    && now / 1000 - state.lastSaveMillis / 1000 > savePoint.seconds()) {
+                    && state.dirty() >= savePoint.changes()
+                    && now / 1000 - state.lastSaveMillis() / 1000 > savePoint.seconds()) {
                 log(INFO, savePoint.changes() + " changes in " + savePoint.seconds() + " seconds. Saving...");
                 saveInBackground();
                 return;
             }
         }
-        if (state.bgsaveScheduled && mayTry) {
-            state.bgsaveScheduled = false;
+        if (mayTry && state.bgsave.unschedule()) {
             saveInBackground();
         }
     }
@@ -355,7 +323,7 @@ public final class Saving {
     /** Handles FLUSHALL: cancels a running save and, if save points are set, saves the empty dataset. */
     public void afterFlushAll() {
         cancel();
-        if (state.hasSavePoints) {
+        if (hasSavePoints()) {
             save();
         }
     }

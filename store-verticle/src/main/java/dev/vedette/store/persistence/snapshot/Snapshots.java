@@ -13,6 +13,7 @@ import dev.vedette.bus.local.ToStore.SnapshotTarget;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.disk.PersistenceState.SnapshotProgress;
 import dev.vedette.syntax.SpelledPath;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -92,25 +94,23 @@ public final class Snapshots {
         StreamSink sink = new StreamSink(id, request.creditBytes(), environment.loop(), out);
         DumpStyle style = DumpStyle.now(config, state, keyspace, environment, cut.point(), false);
         SnapshotContents contents = request.contents();
+        AtomicLong written = new AtomicLong();
         Snapshot snapshot = Snapshot.of(
                 contents.hasKeys() ? keyspace : Keyspace.of(1),
                 style.of(contents),
                 sink,
                 environment,
-                keys -> state.streamKeysProcessed = keys,
+                written::set,
                 failure -> ended(id, failure));
         active.put(id, new Active(snapshot::cancel, sink));
-        state.streamsInProgress++;
-        state.streamStartMillis = environment.wallMillis().getAsLong();
-        state.streamKeysTotal = snapshot.keys();
+        state.streamStarted(new SnapshotProgress(environment.wallMillis().getAsLong(), snapshot.keys(), written::get));
         begun.accept(cut.identity());
         snapshot.start();
     }
 
     private void ended(long id, @Nullable Throwable failure) {
         active.remove(id);
-        state.streamsInProgress--;
-        state.lastLeftBytes = keyspace.copyOnWriteBytes();
+        state.streamEnded(keyspace.copyOnWriteBytes());
         if (broken.remove(id)) {
             out.accept(new SnapshotDone(id, "cancelled by FLUSHALL", null));
         } else if (failure == null) {

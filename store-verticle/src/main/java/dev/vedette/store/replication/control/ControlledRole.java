@@ -91,7 +91,7 @@ record ControlledRole(
     @Override
     public void closeReplicas() {
         for (Session session : List.copyOf(clients.registry.all())) {
-            if (session.kind == Session.Kind.REPLICA && session.replica.identity != null) {
+            if (session.kind() == Session.Kind.REPLICA && session.replica.identity() != null) {
                 session.connection().closeNow();
             }
         }

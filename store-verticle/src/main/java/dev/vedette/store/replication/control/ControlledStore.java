@@ -1,7 +1,6 @@
 package dev.vedette.store.replication.control;
 
 import dev.vedette.bus.local.ToReplication;
-import dev.vedette.bus.local.ToStore;
 import dev.vedette.controller.Clock;
 import dev.vedette.controller.Platform;
 import dev.vedette.controller.agent.ControlAgent;
@@ -112,7 +111,7 @@ public final class ControlledStore implements Store {
         outbox.onRejected(agent::streamRejected);
         agent.onMap(map -> failover.mapChanged());
         dataset.appendOnly.progress.onProgress(agent::diskAdvanced);
-        dataset.control.info = () -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0);
+        dataset.control.attachAgent(() -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0));
         config.onChange(changed -> directive.changed(agent, dataset.control), "write-quorum");
         config.onChange(
                 changed -> {
@@ -159,7 +158,7 @@ public final class ControlledStore implements Store {
     /** Call when a clean shutdown has saved the data. Blocks. */
     public void shutDown() {
         agent.stop(
-                dataset.replication.streamKept && !dataset.persistence.isLoading()
+                dataset.replication.isStreamKept() && !dataset.persistence.isLoading()
                         ? dataset.replication.replid()
                         : null);
     }
@@ -219,18 +218,19 @@ public final class ControlledStore implements Store {
     @Override
     public Condition condition() {
         ReplicationState replication = dataset.replication;
-        boolean rejected = replication.rejectedCommand != null;
+        boolean rejected = replication.rejectedCommand() != null;
         boolean excluded = rejected || (isSharded() && config.getBool("cluster-replica-no-failover"));
-        boolean linked = replication.isReplica() && replication.link == ToStore.LinkState.CONNECTED;
-        boolean cannotSave = dataset.persistence.isSavingBroken() && config.getBool("stop-writes-on-bgsave-error");
+        boolean linked = replication.isReplica() && replication.isLinkUp();
+        boolean cannotSave =
+                dataset.persistence.isSavingBroken(instance.config) && config.getBool("stop-writes-on-bgsave-error");
         return new Condition(
                 rejected || replication.isEmptied() ? 0 : offset(),
                 dataset.keyspace.size(),
                 excluded ? 0 : config.getInt("replica-priority"),
                 dataset.persistence.isLoading(),
                 linked,
-                isSharded() && replication.isReplica() && !linked && isStale(replication.linkDownSinceMillis),
-                cannotSave || dataset.appendOnly.writeError != null || dataset.appendOnly.progress.isLate(),
+                isSharded() && replication.isReplica() && !linked && isStale(replication.linkDownSinceMillis()),
+                cannotSave || dataset.appendOnly.writeError() != null || dataset.appendOnly.progress.isLate(),
                 config.getBool("write-quorum-auto-recover"));
     }
 
@@ -265,7 +265,7 @@ public final class ControlledStore implements Store {
     @Override
     public boolean fsyncsEveryWrite() {
         return dataset.appendOnly.progress.isOn()
-                && dataset.appendOnly.writeError == null
+                && dataset.appendOnly.writeError() == null
                 && config.getString("appendfsync").equals("always")
                 && !config.getBool("no-appendfsync-on-rewrite");
     }
@@ -277,15 +277,13 @@ public final class ControlledStore implements Store {
 
     @Override
     public void obey(@Nullable ClusterMap map) {
-        dataset.control.managed = map != null;
-        dataset.control.writeQuorum = map != null && map.writeQuorum().enabled();
-        instance.setSwitch(Switch.EXACT_REPLICA, dataset.control.writeQuorum);
+        dataset.control.obey(map);
+        instance.setSwitch(Switch.EXACT_REPLICA, dataset.control.hasWriteQuorum());
     }
 
     @Override
     public void refuse(@Nullable String error) {
-        dataset.control.refusal = error;
-        dataset.control.awaitsClusterRole = error != null && isSharded() && !commits.areHeld();
+        dataset.control.refuse(error, isSharded() && !commits.areHeld());
     }
 
     @Override

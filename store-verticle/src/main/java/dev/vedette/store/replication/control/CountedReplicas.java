@@ -16,9 +16,9 @@ record CountedReplicas(ControlAgent agent, ClientRegistry registry)
     @Override
     public void progressed(ToStore.ReplicaProgress progress) {
         Session session = registry.get(progress.clientId());
-        if (session != null && session.replica.identity != null) {
+        if (session != null && session.replica.identity() != null) {
             boolean online = progress.status() == ToStore.ReplicaStatus.ONLINE;
-            agent.links().progressed(progress.clientId(), session.replica.identity, online, progress.ackOffset());
+            agent.links().progressed(progress.clientId(), session.replica.identity(), online, progress.ackOffset());
         }
     }
 

@@ -43,8 +43,8 @@ record OwnEndpoint(ServerConfig config, Dataset dataset, String host) {
 
     private boolean isLoading() {
         ReplicationState replication = dataset.replication;
-        return dataset.persistence.loading
-                || (replication.isReplica() && (!replication.isSettled || replication.isEmptied()));
+        return dataset.persistence.load.isBlocking()
+                || (replication.isReplica() && (!replication.isSettled() || replication.isEmptied()));
     }
 
     private String announced(String directive) {

@@ -55,7 +55,7 @@ final class QuorumDirective {
                 return "the write quorum applies to the whole replication group; change it on the master";
             }
             Promise<Void> commit = Promise.promise();
-            control.quorumChange = commit.future();
+            control.quorumChangeSubmitted(commit.future());
             agent.submit(new MapChange.SetWriteQuorum(wanted), error -> {
                 ClusterMap now = agent.state().map();
                 if (error != null && now != null && !now.writeQuorum().equals(wanted)) {

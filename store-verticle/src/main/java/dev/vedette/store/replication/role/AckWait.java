@@ -35,7 +35,7 @@ public final class AckWait implements Session.Wait, ReplyGate.Reader {
         this.client = call.session();
         this.blocked = call.dispatcher().blocked();
         this.position = new Position(
-                dataset.gate.epoch(), client.writeOffset, dataset.changes.sequence(), client.changedSequence);
+                dataset.gate.epoch(), client.writeOffset(), dataset.changes.sequence(), client.changedSequence());
         this.goal = goal;
         this.replicas = replicas;
         this.deadlineMillis = deadlineMillis;
@@ -78,7 +78,7 @@ public final class AckWait implements Session.Wait, ReplyGate.Reader {
         Verdict verdict = dataset.gate.check(position, this);
         if (verdict == Verdict.DISCARD) {
             blocked.endWait(client, Roles.UNBLOCKED);
-        } else if (goal == Goal.FSYNCED_LOCALLY_AND_BY_REPLICAS && !dataset.appendOnly.enabled) {
+        } else if (goal == Goal.FSYNCED_LOCALLY_AND_BY_REPLICAS && !dataset.appendOnly.isEnabled()) {
             blocked.endWait(client, NO_FILE);
         } else if (verdict == Verdict.PASS) {
             reply();

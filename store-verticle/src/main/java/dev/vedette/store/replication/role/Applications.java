@@ -4,6 +4,7 @@ import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.client.KeyWaits;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.util.List;
 import java.util.function.Predicate;
@@ -14,8 +15,8 @@ public record Applications(ClientRegistry registry, Dispatcher dispatcher) {
     /** Disconnects the matching applications once their replies are sent. They run no further command. */
     public void disconnect(Predicate<Session> filter) {
         for (Session client : List.copyOf(registry.all())) {
-            if (client.kind == Session.Kind.NORMAL
-                    && !client.options.voter
+            if (client.kind() == Session.Kind.NORMAL
+                    && !client.options.has(Flag.VOTER)
                     && !client.isSentinel()
                     && filter.test(client)) {
                 disconnect(client);
@@ -24,7 +25,7 @@ public record Applications(ClientRegistry registry, Dispatcher dispatcher) {
     }
 
     void disconnect(Session client) {
-        if (client.waiting instanceof AckWait wait) {
+        if (client.waiting() instanceof AckWait wait) {
             wait.timedOut(client); // repeated on a new connection, it would not cover this one's writes
         }
         dispatcher.closeGracefully(client);
@@ -37,7 +38,7 @@ public record Applications(ClientRegistry registry, Dispatcher dispatcher) {
      */
     void unblock(String host, int port, boolean keepKeyWaits) {
         for (Session client : List.copyOf(registry.all())) {
-            Session.Wait wait = client.waiting;
+            Session.Wait wait = client.waiting();
             if (wait == null || wait.survivesRoleChange() || keepKeyWaits && wait instanceof KeyWaits.KeyWait) {
                 continue;
             }
@@ -49,7 +50,9 @@ public record Applications(ClientRegistry registry, Dispatcher dispatcher) {
                         .blocked()
                         .endWait(
                                 client,
-                                client.options.followsRedirects ? Errors.redirect(host, port) : Roles.UNBLOCKED);
+                                client.options.has(Flag.FOLLOWS_REDIRECTS)
+                                        ? Errors.redirect(host, port)
+                                        : Roles.UNBLOCKED);
             }
         }
     }

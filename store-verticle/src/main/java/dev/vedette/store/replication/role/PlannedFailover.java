@@ -6,6 +6,7 @@ import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.instance.Timers;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ public final class PlannedFailover {
 
     /** Returns whether the replica can be the target. */
     public boolean mayPromote(ReplicaProgress replica) {
-        return !dataset.control.managed || promoter != null && promoter.mayPromote(replica);
+        return !dataset.control.isManaged() || promoter != null && promoter.mayPromote(replica);
     }
 
     /** Returns whether a promotion has been proposed. The stream must not grow, or this server would need a full sync. */
@@ -111,7 +112,7 @@ public final class PlannedFailover {
 
     private void enter(State next) {
         state = next;
-        dataset.replication.failoverState = next.word;
+        dataset.replication.failoverEntered(next.word);
     }
 
     /**
@@ -164,7 +165,7 @@ public final class PlannedFailover {
         Applications applications = roles.applications();
         pauses.pausePops(true);
         applications.disconnect(
-                client -> client.isBlocked() && Pauses.pops(client) && !client.options.followsRedirects);
+                client -> client.isBlocked() && Pauses.pops(client) && !client.options.has(Flag.FOLLOWS_REDIRECTS));
         asking = instance.clock.after(
                 WORKERS_MILLIS, () -> applications.dispatcher().scripts().afterwards(this::pauseWrites));
     }
@@ -207,7 +208,7 @@ public final class PlannedFailover {
         if (state != State.WAIT_FOR_SYNC || !writesPaused) {
             return;
         }
-        if (dataset.control.managed && promoter != null && !promoter.isCommitted()) {
+        if (dataset.control.isManaged() && promoter != null && !promoter.isCommitted()) {
             return;
         }
         long wanted = dataset.changes.offset();
@@ -234,7 +235,7 @@ public final class PlannedFailover {
     private void proceed(String host, int port) {
         cancelTimers();
         enter(State.IN_PROGRESS);
-        if (dataset.control.managed && promoter != null) {
+        if (dataset.control.isManaged() && promoter != null) {
             propose(promoter, host, port);
         } else {
             roles.follow(host, port, true);

@@ -38,12 +38,12 @@ public final class ReplicaLocalExpiry implements Dispatcher.ReplicaWrites {
         if (positions == null) {
             return;
         }
-        Database database = keyspace.database(session.database);
+        Database database = keyspace.database(session.database());
         for (KeyPositions.Key position : positions) {
             byte[] key = args.bytes(position.arg());
             Object entry = database.peekRaw(key, 0, key.length);
             if (entry != null && Entries.expireAt(entry) >= 0) {
-                keys.add(new WatchedKey(session.database, new ByteKey(key)));
+                keys.add(new WatchedKey(session.database(), new ByteKey(key)));
             }
         }
     }

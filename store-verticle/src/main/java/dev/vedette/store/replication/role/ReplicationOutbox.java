@@ -40,7 +40,7 @@ public final class ReplicationOutbox {
         this.out = out;
         this.isAhead = isAhead;
         this.sendBatch = (start, bytes, length) -> {
-            if (replication.streamKept) {
+            if (replication.isStreamKept()) {
                 held.add(new ToReplication.ChangeBatch(start, bytes, length));
             }
         };
@@ -94,7 +94,7 @@ public final class ReplicationOutbox {
      * @param dropReplicas whether replicas must reconnect
      */
     public void sendIdentity(boolean continues, boolean dropReplicas) {
-        tell(new ToReplication.IdentityChanged(identity(), continues, dropReplicas, replication.streamKept));
+        tell(new ToReplication.IdentityChanged(identity(), continues, dropReplicas, replication.isStreamKept()));
     }
 
     /** Notes that the master sent REPLCONF GETACK. */
@@ -118,8 +118,7 @@ public final class ReplicationOutbox {
      */
     public void rejectMasterStream(String command) {
         sendPersistedChanges();
-        replication.rejectedCommand = command;
-        replication.shift(changes.offset(), ReplicationState.newReplid());
+        replication.reject(command, changes.offset());
         tell(new ToReplication.StreamRejected(replication.term()));
         sendIdentity(false, true);
         onRejected.run();
@@ -132,11 +131,11 @@ public final class ReplicationOutbox {
 
     /** Drops the link to the master, after a protocol error or CLIENT KILL. The replica then reconnects. */
     public void dropMasterLink(String reason) {
-        NetSocket socket = replication.masterSocket;
+        NetSocket socket = replication.masterSocket();
         if (socket == null) {
             tell(new ToReplication.DropMasterLink(replication.term(), reason));
         } else {
-            replication.masterSocket = null;
+            replication.forgetMasterSocket();
             ReplicaSocket.hangUp(socket); // close now, in case the next command blocks this server
             onHangUp.accept(socket);
         }

@@ -72,9 +72,9 @@ public final class ReplicationReports {
         ReplicationState state = dataset.replication;
         switch (report) {
             case ToStore.MasterLink link -> {
-                boolean wasUp = state.link == ToStore.LinkState.CONNECTED;
+                boolean wasUp = state.isLinkUp();
                 roles.masterLink(link);
-                if (!wasUp && state.link == ToStore.LinkState.CONNECTED && dataset.control.managed) {
+                if (!wasUp && state.isLinkUp() && dataset.control.isManaged()) {
                     onLinked.run();
                 }
             }
@@ -89,7 +89,7 @@ public final class ReplicationReports {
                 failover.replicaMoved();
             }
             case ToStore.ReplicaSaid said -> replicaSaid(said);
-            case ToStore.BacklogState backlog -> state.backlog = backlog;
+            case ToStore.BacklogState backlog -> state.backlogReported(backlog);
             case ToStore.SyncCounts counts -> state.counted(counts);
             case ToStore.Traffic traffic -> {
                 stats.add(Counter.NET_REPLICATION_INPUT_BYTES, traffic.receivedBytes());
@@ -146,9 +146,9 @@ public final class ReplicationReports {
         Session session = registry.get(progress.clientId());
         if (session != null) {
             // Update CLIENT LIST by hand, because the store no longer reads a replica's socket.
-            session.lastInteractionMillis = Math.max(session.lastInteractionMillis, progress.ackMillis());
+            session.touch(Math.max(session.lastInteractionMillis(), progress.ackMillis()));
             if (progress.ackOffset() > 0) {
-                session.lastCommand = "replconf";
+                session.noteCommand("replconf");
             }
         }
         listener.progressed(progress);
@@ -172,7 +172,7 @@ public final class ReplicationReports {
 
     private void answerTail(ToStore.Tail tail) {
         Session session = registry.get(tail.clientId());
-        if (session == null || !(session.waiting instanceof TailWait)) {
+        if (session == null || !(session.waiting() instanceof TailWait)) {
             return;
         }
         Buffer bytes = tail.bytes();
@@ -190,7 +190,7 @@ public final class ReplicationReports {
      */
     private void replicaSaid(ToStore.ReplicaSaid said) {
         Session session = registry.get(said.clientId());
-        if (session == null || session.closing) {
+        if (session == null || session.isClosing()) {
             return;
         }
         Args command = new Args();
@@ -203,7 +203,7 @@ public final class ReplicationReports {
         if (replies.length() == 0) {
             return;
         }
-        String name = session.lastCommand.equals("NULL") ? "<unknown>" : session.lastCommand;
+        String name = session.lastCommand().equals("NULL") ? "<unknown>" : session.lastCommand();
         log.log(
                 Level.WARNING,
                 "Replica generated a reply to command '" + name + "', disconnecting it: id=" + session.id() + " addr="

@@ -119,7 +119,7 @@ public final class Roles {
             replication().restore(replid, StreamIdentity.NO_REPLID, -1);
         }
         dataset.changes.open(offset - recent.length);
-        replication().streamKept = true;
+        replication().keepStream();
         outbox.sendIdentity(false, false);
         dataset.changes.append(recent, 0, recent.length);
         dataset.changes.forgetSelected();
@@ -132,7 +132,7 @@ public final class Roles {
      * @param connect false if a replica must not connect to its master yet
      */
     public void begin(boolean connect) {
-        outbox.sendIdentity(replication().streamKept, false);
+        outbox.sendIdentity(replication().isStreamKept(), false);
         MasterAddress master = instance.config.master();
         if (master != null) {
             turnTo(master.host(), master.port());
@@ -146,9 +146,9 @@ public final class Roles {
 
     /** Becomes a replica of the given master. With {@code byFailover}, PSYNC asks that server to promote itself. */
     public void follow(String host, int port, boolean byFailover) {
-        becomeReplica(host, port, dataset.control.managed || byFailover && stranded.isMonitored());
+        becomeReplica(host, port, dataset.control.isManaged() || byFailover && stranded.isMonitored());
         outbox.tell(new ToReplication.Follow(
-                replication().term(), host, port, byFailover, false, true, dataset.control.managed));
+                replication().term(), host, port, byFailover, false, true, dataset.control.isManaged()));
     }
 
     /** Becomes a replica of the given master, as a client has requested with REPLICAOF. */
@@ -214,10 +214,7 @@ public final class Roles {
     }
 
     private void turnTo(String host, int port) {
-        boolean wasUp = replication().isReplica() && replication().link == ToStore.LinkState.CONNECTED;
-        replication().follow(host, port);
-        replication().linkDownSinceMillis = wasUp ? instance.clock.nowMillis() : 0;
-        replication().linkHistory.masterChanged(instance.clock.nowMillis());
+        replication().follow(host, port, instance.clock.nowMillis());
         dataset.gate.newEpoch();
         dataset.changes.setReplica(true);
         pauseGuard.end();
@@ -233,9 +230,8 @@ public final class Roles {
             return;
         }
         outbox.sendPersistedChanges();
-        replication().lead();
+        replication().lead(instance.clock.nowMillis());
         stranded.promoted();
-        replication().linkHistory.masterChanged(instance.clock.nowMillis());
         dataset.gate.newEpoch();
         dataset.changes.setReplica(false);
         instance.config.setMaster(null);
@@ -281,7 +277,7 @@ public final class Roles {
      * Detects a closed master link before the replication verticle reports it. Call before showing the link's state.
      */
     public void checkMasterLink() {
-        NetSocket socket = replication().masterSocket;
+        NetSocket socket = replication().masterSocket();
         if (socket != null && !ReplicaSocket.isOpen(socket)) {
             linkClosed(socket);
         }
@@ -289,9 +285,10 @@ public final class Roles {
 
     private void linkClosed(NetSocket socket) {
         ReplicationState state = replication();
-        if (state.link == ToStore.LinkState.CONNECTED) {
+        if (state.isLinkUp()) {
             closedSocket = socket;
-            masterLink(new ToStore.MasterLink(state.term(), ToStore.LinkState.CONNECT, state.lastIoMillis, 0, 0, null));
+            masterLink(new ToStore.MasterLink(
+                    state.term(), ToStore.LinkState.CONNECT, state.link().lastIoMillis(), 0, 0, null));
         }
     }
 
@@ -301,23 +298,12 @@ public final class Roles {
         if (report.term() != state.term() || !state.isReplica()) {
             return;
         }
-        boolean wasUp = state.link == ToStore.LinkState.CONNECTED;
+        boolean wasUp = state.isLinkUp();
         boolean isUp = report.state() == ToStore.LinkState.CONNECTED;
         if (isUp && closedSocket != null && closedSocket.equals(report.socket())) {
             return;
         }
-        state.link = report.state();
-        state.linkHistory.enter(report.state(), instance.clock.nowMillis());
-        state.lastIoMillis = report.lastIoMillis();
-        state.masterSocket = report.socket();
-        state.syncTotalBytes = report.syncTotalBytes();
-        state.syncReadBytes = report.syncReadBytes();
-        if (isUp) {
-            state.isSettled = true;
-            state.linkDownSinceMillis = 0;
-        } else if (wasUp) {
-            state.linkDownSinceMillis = instance.clock.nowMillis();
-        }
+        state.linkReported(report, instance.clock.nowMillis());
         if (wasUp != isUp) {
             feed.linked(isUp);
         }
@@ -332,23 +318,23 @@ public final class Roles {
 
     /** Opens the change stream for replication, with a new replication ID if requested, and returns the position. */
     public StreamIdentity open(boolean freshReplid) {
-        if (!replication().streamKept) {
+        if (!replication().isStreamKept()) {
             if (freshReplid) {
                 replication().renew();
             }
-            if (dataset.appendOnly.enabled) {
+            if (dataset.appendOnly.isEnabled()) {
                 outbox.sendChanges(); // earlier changes go only to the AOF
             } else {
                 dataset.changes.open(dataset.changes.offset());
             }
-            replication().streamKept = true;
+            replication().keepStream();
         }
         return outbox.identity();
     }
 
     /** Opens the stream of a master in quorum mode, and asks the replicas to acknowledge its end. */
     public void keepStream() {
-        if (!replication().streamKept) {
+        if (!replication().isStreamKept()) {
             open(true);
             outbox.sendIdentity(true, false);
         }
@@ -378,22 +364,21 @@ public final class Roles {
         dataset.gate.newEpoch();
         dataset.changes.setLocalWrites(localWrites);
         dataset.changes.open(offset);
-        replication().streamKept = true;
+        replication().keepStream();
         outbox.sendIdentity(false, true);
         return outbox.identity();
     }
 
     /** Ends the replication history, because the backlog was freed after {@code repl-backlog-ttl}. */
     void closeStream() {
-        if (dataset.control.writeQuorum) {
+        if (dataset.control.hasWriteQuorum()) {
             return; // commits are offsets in the stream, so it must keep counting
         }
         outbox.sendChanges();
-        if (!dataset.appendOnly.enabled) {
+        if (!dataset.appendOnly.isEnabled()) {
             dataset.changes.close();
         }
-        replication().streamKept = false;
-        replication().renew();
+        replication().dropStream();
         outbox.sendIdentity(false, false);
     }
 }

@@ -6,6 +6,7 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import java.nio.charset.StandardCharsets;
 
@@ -80,10 +81,11 @@ final class StrandedClients implements ClientWatch {
         isolated = false;
         if (isSharded()) {
             // MOVED needs a key.
-            applications.disconnect(client -> client.postponed && client.slot < 0 && client.traffic.postponedWrite);
+            applications.disconnect(
+                    client -> client.isPostponed() && client.slot() < 0 && client.traffic.postponedWrite());
             return;
         }
-        applications.disconnect(client -> !client.options.followsRedirects && waitsForMaster(client));
+        applications.disconnect(client -> !client.options.has(Flag.FOLLOWS_REDIRECTS) && waitsForMaster(client));
         sentinels.demoted(host + ":" + port);
         sentinelCaughtUp();
         if (sentinels.anyLags()) {
@@ -98,7 +100,8 @@ final class StrandedClients implements ClientWatch {
     }
 
     private static boolean waitsForMaster(Session client) {
-        return client.postponed || client.waiting != null && !client.waiting.survivesRoleChange();
+        return client.isPostponed()
+                || client.waiting() != null && !client.waiting().survivesRoleChange();
     }
 
     void promoted() {
@@ -126,7 +129,7 @@ final class StrandedClients implements ClientWatch {
     /** A master in a network partition cannot learn that it has been replaced. Its clients may reach the new one. */
     private void checkIsolation() {
         isolated = !dataset.replication.isReplica()
-                && dataset.control.refusal != null
+                && dataset.control.refusal() != null
                 && sentinels.isMajorityUnresponsive(instance.clock.nowMillis());
         updateWatch();
         if (isolated) {
@@ -142,7 +145,7 @@ final class StrandedClients implements ClientWatch {
 
     /** Monitoring and administration address this server on purpose. */
     private static boolean usesData(Session client) {
-        return client.traffic.usedData || client.isSubscribed() || waitsForMaster(client);
+        return client.traffic.usedData() || client.isSubscribed() || waitsForMaster(client);
     }
 
     private boolean isSuspect(Session client) {
@@ -150,13 +153,12 @@ final class StrandedClients implements ClientWatch {
     }
 
     private boolean mayExpectMaster(Session client) {
-        return dataset.replication.isReplica() && !client.options.followsRedirects;
+        return dataset.replication.isReplica() && !client.options.has(Flag.FOLLOWS_REDIRECTS);
     }
 
     @Override
     public boolean admits(Session client, Command command, boolean mayReplicate) {
-        boolean firstUse = !client.traffic.usedData;
-        client.traffic.usedData = true;
+        boolean firstUse = client.traffic.useData();
         if (!isSuspect(client)) {
             return true;
         }
@@ -182,7 +184,7 @@ final class StrandedClients implements ClientWatch {
     private boolean reconnectsWithoutError(Session client, Command command) {
         return client.createdMillis <= demotedMillis
                 || command.has(CommandFlag.BLOCKING)
-                || !client.options.libraryName.isEmpty() && client.createdMillis <= demotedMillis + SWITCH_MILLIS;
+                || !client.options.libraryName().isEmpty() && client.createdMillis <= demotedMillis + SWITCH_MILLIS;
     }
 
     @Override
@@ -190,11 +192,8 @@ final class StrandedClients implements ClientWatch {
         if (!error.contains("READONLY ") || !mayExpectMaster(client)) {
             return;
         }
-        long nowMillis = instance.clock.nowMillis();
-        if (client.traffic.firstReadOnlyMillis == 0) {
-            client.traffic.firstReadOnlyMillis = nowMillis;
-        }
-        if (isSuspect(client) || nowMillis - client.traffic.firstReadOnlyMillis >= KEEPS_WRITING_MILLIS) {
+        long refusedMillis = client.traffic.refusedWrite(instance.clock.nowMillis());
+        if (isSuspect(client) || refusedMillis >= KEEPS_WRITING_MILLIS) {
             applications.disconnect(client);
         }
     }

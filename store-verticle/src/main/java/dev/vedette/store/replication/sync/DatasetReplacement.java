@@ -238,12 +238,11 @@ public final class DatasetReplacement {
         master.select(point == null ? 0 : Math.max(0, point.database()));
         StreamIdentity at = roles.loaded(request.replid(), request.offset(), point != null && point.localWrites());
         if (file == null) {
-            dataset.persistence.dirty++; // no dump on disk has this dataset
+            dataset.persistence.countChanges(1); // no dump on disk has this dataset
         } else {
             file.inForce();
         }
         appendOnly.datasetReplaced();
-        dataset.replication.replacedDataError = null;
         control.fullSyncEnded();
         return at;
     }

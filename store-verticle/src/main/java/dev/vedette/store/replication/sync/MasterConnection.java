@@ -67,8 +67,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
 
     private Session newSession() {
         Session fresh = new Session(registry.nextId(), this, instance.clock.nowMillis());
-        fresh.kind = Session.Kind.MASTER;
-        fresh.authenticated = true;
+        fresh.becomeMaster();
         return fresh;
     }
 
@@ -79,14 +78,14 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         }
         add(bytes);
         instance.clock.tick();
-        session().lastInteractionMillis = instance.clock.nowMillis();
+        session().touch(instance.clock.nowMillis());
         resume();
     }
 
     @Override
     public void resume() {
         if (run()) {
-            dataset.replication.readOffset = dataset.changes.offset() + waitingBytes();
+            dataset.replication.receivedUpTo(dataset.changes.offset() + waitingBytes());
         }
         outbox.acknowledgeIfWanted();
     }
@@ -149,7 +148,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
     @Override
     public void reset() {
         forget();
-        dataset.replication.readOffset = dataset.changes.offset();
+        dataset.replication.receivedUpTo(dataset.changes.offset());
     }
 
     /** Discards unapplied input, and returns the replication ID and offset reached. */
@@ -167,9 +166,9 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
         }
         linked = up;
         if (up) {
-            int database = session().database;
+            int database = session().database();
             Session fresh = newSession();
-            fresh.database = database;
+            fresh.select(database);
             session = fresh;
             registry.add(fresh);
         } else {
@@ -179,12 +178,12 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
 
     /** Sets the stream's selected database, as recorded in a snapshot. */
     public void select(int database) {
-        session().database = database;
+        session().select(database);
     }
 
     /** Returns the database that the master's stream has selected. */
     public int database() {
-        return session().database;
+        return session().database();
     }
 
     // ------------------------------------------------------------------ Connection methods
@@ -196,7 +195,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
 
     @Override
     public String remoteAddress() {
-        NetSocket socket = dataset.replication.masterSocket;
+        NetSocket socket = dataset.replication.masterSocket();
         return socket == null
                 ? dataset.replication.masterHost() + ":" + dataset.replication.masterPort()
                 : ClientLine.address(socket.remoteAddress());
@@ -204,7 +203,7 @@ public final class MasterConnection extends CommandFeed implements Roles.MasterF
 
     @Override
     public String localAddress() {
-        NetSocket socket = dataset.replication.masterSocket;
+        NetSocket socket = dataset.replication.masterSocket();
         return socket == null ? "" : ClientLine.address(socket.localAddress());
     }
 }

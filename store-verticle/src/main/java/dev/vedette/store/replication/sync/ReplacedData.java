@@ -36,7 +36,7 @@ final class ReplacedData {
         if (dataset.keyspace.size() == 0
                 || !instance.config.getBool("replica-keep-replaced-data")
                 || !lineage.mustKeepData(tailSaved)
-                || file.toString().equals(replication.replacedDataFile)) {
+                || file.toString().equals(replication.replacedDataFile())) {
             return Future.succeededFuture();
         }
         if (!lastSave.isComplete()) {
@@ -55,12 +55,11 @@ final class ReplacedData {
                         "Full resync refused: the master may lack writes that this server has, and saving them to "
                                 + file + " failed: " + error
                                 + ". Fix the disk or, to discard them, run CONFIG SET replica-keep-replaced-data no";
-                dataset.replication.replacedDataError = refusal;
+                dataset.replication.replacedDataNotSaved(refusal);
                 saved.fail(refusal);
                 return;
             }
-            dataset.replication.replacedDataError = null;
-            dataset.replication.replacedDataFile = file.toString();
+            dataset.replication.replacedDataSaved(file.toString());
             instance.log.log(
                     Level.WARNING,
                     "The master may lack writes that this server has, so its " + keys + " keys were saved to " + file

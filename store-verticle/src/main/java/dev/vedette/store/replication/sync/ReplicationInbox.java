@@ -76,7 +76,7 @@ public final class ReplicationInbox {
             case ToStore.ApplyMark mark -> reply(message, "");
             case ToStore.OpenFeed open -> reply(message, new Feed(open.term()));
             case ToStore.StopApplying stop
-            when dataset.appendOnly.reloading -> message.fail(1, "the append-only file is being loaded");
+            when dataset.appendOnly.isReloading() -> message.fail(1, "the append-only file is being loaded");
             case ToStore.StopApplying stop ->
                 reply(message, dataset.replication.isReplicaIn(stop.term()) ? master.stop() : outbox.identity());
             case ToStore.OpenStream open -> reply(message, roles.open(open.freshReplid()));

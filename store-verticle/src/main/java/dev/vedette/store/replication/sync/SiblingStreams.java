@@ -38,7 +38,7 @@ public record SiblingStreams(
 
     @Override
     public long masterIdleMs() {
-        return instance.clock.nowMillis() - master.session().lastInteractionMillis;
+        return instance.clock.nowMillis() - master.session().lastInteractionMillis();
     }
 
     @Override
@@ -116,9 +116,9 @@ public record SiblingStreams(
             return state.isReplicaIn(term)
                     && state.replid().equals(ownReplid)
                     && dataset.changes.offset() == fromOffset
-                    && state.streamKept
+                    && state.isStreamKept()
                     && !dataset.persistence.isLoading()
-                    && !dataset.appendOnly.reloading;
+                    && !dataset.appendOnly.isReloading();
         }
 
         private void apply(Buffer tail) {
@@ -131,7 +131,7 @@ public record SiblingStreams(
             var _ = master.stop();
             int sharedBytes = forked ? Math.clamp(forkOffset - fromOffset, 0, tail.length()) : tail.length();
             master.apply(tail.slice(0, sharedBytes));
-            if (forked && dataset.changes.offset() == forkOffset && state.rejectedCommand == null) {
+            if (forked && dataset.changes.offset() == forkOffset && state.rejectedCommand() == null) {
                 outbox.sendChanges();
                 state.shift(forkOffset, replid);
                 outbox.sendIdentity(true, true);
@@ -141,7 +141,7 @@ public record SiblingStreams(
                     Level.INFO,
                     "Caught up with " + node + ": applied " + (dataset.changes.offset() - fromOffset)
                             + " bytes of its backlog.");
-            if (!dataset.control.managed) {
+            if (!dataset.control.isManaged()) {
                 outbox.tell(new ToReplication.Follow(state.term(), masterHost, state.masterPort(), false));
             }
         }

@@ -29,7 +29,7 @@ final class DeferredReply implements Session.Wait {
 
     /** Call between commands. */
     void send(Consumer<Replies> reply) {
-        if (session.waiting == this) {
+        if (session.waiting() == this) {
             reply.accept(session.replies());
             blocked.endWait(session);
         }
@@ -37,7 +37,7 @@ final class DeferredReply implements Session.Wait {
 
     /** Call between commands. */
     void fail(String error) {
-        if (session.waiting == this) {
+        if (session.waiting() == this) {
             blocked.endWait(session, error);
         }
     }

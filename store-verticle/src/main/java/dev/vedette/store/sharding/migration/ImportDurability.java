@@ -47,7 +47,7 @@ final class ImportDurability {
         dataset.ackRequests.ask();
         boolean syncing = dataset.replication.replicas().values().stream()
                 .anyMatch(replica -> replica.status() != ReplicaStatus.ONLINE);
-        boolean onDisk = dataset.appendOnly.enabled ? isFsynced() : isSaved();
+        boolean onDisk = dataset.appendOnly.isEnabled() ? isFsynced() : isSaved();
         return onDisk && !syncing && replicatedOffset() >= bulkOffset;
     }
 
@@ -59,13 +59,13 @@ final class ImportDurability {
     }
 
     private boolean isSaved() throws IOException {
-        if (saved || !dataset.persistence.hasSavePoints) {
+        if (saved || !host.saving().hasSavePoints()) {
             return true;
         }
         if (!saveStarted) {
             saveStarted = host.saving().saveInBackground();
         } else if (!host.saving().isRunning()) {
-            if (dataset.persistence.lastBgsaveFailed) {
+            if (dataset.persistence.bgsave.hasFailed()) {
                 throw new IOException("cannot save the RDB file");
             }
             saved = true;
@@ -88,8 +88,8 @@ final class ImportDurability {
     }
 
     private void requireWritableAof() throws IOException {
-        if (dataset.appendOnly.writeError != null) {
-            throw new IOException("cannot write the AOF: " + dataset.appendOnly.writeError);
+        if (dataset.appendOnly.writeError() != null) {
+            throw new IOException("cannot write the AOF: " + dataset.appendOnly.writeError());
         }
     }
 

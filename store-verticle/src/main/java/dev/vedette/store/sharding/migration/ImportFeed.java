@@ -31,8 +31,7 @@ final class ImportFeed extends CommandFeed {
         this.dataset = dataset;
         this.guard = guard;
         session = new Session(sessionId, this, nowMillis);
-        session.kind = Session.Kind.MASTER;
-        session.authenticated = true;
+        session.becomeMaster();
     }
 
     /** Buffers the next bytes, which may end inside a command. {@link #resume} applies them. */

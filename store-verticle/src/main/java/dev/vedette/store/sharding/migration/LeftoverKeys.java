@@ -101,7 +101,7 @@ final class LeftoverKeys {
                 return false;
             }
             List<byte[]> keys = new ArrayList<>();
-            dataset.persistence.dirty += database.removeSlotKeys(slot, BATCH_KEYS, keys::add);
+            dataset.persistence.countChanges(database.removeSlotKeys(slot, BATCH_KEYS, keys::add));
             keys.forEach(key -> dataset.keyChanges.touched(database, key));
             if (dataset.keyChanges.propagates()) {
                 keys.addFirst(UNLINK);

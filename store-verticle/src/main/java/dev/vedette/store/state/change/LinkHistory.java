@@ -16,7 +16,7 @@ public final class LinkHistory {
     LinkHistory() {}
 
     /** Records the link's state, which may be unchanged. */
-    public void enter(LinkState next, long nowMillis) {
+    void enter(LinkState next, long nowMillis) {
         if (next == state) {
             return;
         }
@@ -35,7 +35,7 @@ public final class LinkHistory {
     }
 
     /** Records that the server follows another master, or none. */
-    public void masterChanged(long nowMillis) {
+    void masterChanged(long nowMillis) {
         enter(LinkState.CONNECT, nowMillis);
         currentAttempts = 0;
         totalAttempts = 0;

@@ -4,6 +4,7 @@ import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore.BacklogState;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.bus.local.ToStore.LostWrites;
+import dev.vedette.bus.local.ToStore.MasterLink;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
@@ -24,65 +25,33 @@ public final class ReplicationState {
     /** Created once, because a promotion needs a new ID even when clients have used up all file descriptors. */
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    private static final MasterLink NO_LINK = new MasterLink(0, LinkState.CONNECT, 0, 0, 0, null);
+
     private String replid = newReplid();
     private String replid2 = StreamIdentity.NO_REPLID;
     private long secondOffset = -1;
     private long term;
     private boolean emptied;
-
     private @Nullable String masterHost;
     private int masterPort;
-    /** The state of the master link. Meaningful only on a replica. */
-    public LinkState link = LinkState.CONNECT;
+    private MasterLink link = NO_LINK;
 
     public final LinkHistory linkHistory = new LinkHistory();
-    /** The time at which the link went down, in Unix milliseconds, or 0 if it was never up. */
-    public long linkDownSinceMillis;
-    /** The time of the last data from the master, in Unix milliseconds, or 0 for never. */
-    public long lastIoMillis;
-
-    /** The connection to the master, or null if none has been reported. */
-    public @Nullable NetSocket masterSocket;
-
-    public long syncTotalBytes;
-    public long syncReadBytes;
-    /** The offset up to which the master's stream has been received, whether applied or not. */
-    public long readOffset;
-
-    /**
-     * Whether the replication verticle consumes the change stream: this node has or recently had replicas, or is part
-     * of a replication history. Otherwise the stream is open only for the AOF, if at all.
-     */
-    public boolean streamKept;
-
-    /** The backlog state last reported by the replication verticle. */
-    public BacklogState backlog = BacklogState.NONE;
-
-    /**
-     * Whether this node has synced with a master or has been a master itself. False on a new replica until its first
-     * sync.
-     */
-    public boolean isSettled;
-
-    /** INFO master_failover_state: no-failover, waiting-for-sync or failover-in-progress. */
-    public String failoverState = "no-failover";
-
-    /** The master's command that this replica could not apply. Null unless the replica still needs its full sync. */
-    public @Nullable String rejectedCommand;
-
-    /** The last file to which this node saved its data before a full sync, or null. */
-    public @Nullable String replacedDataFile;
-
-    /** Why that save fails and the full sync waits, or null. */
-    public @Nullable String replacedDataError;
-
+    private long linkDownSinceMillis;
+    private @Nullable NetSocket masterSocket;
+    private long readOffset;
+    private boolean streamKept;
+    private BacklogState backlog = BacklogState.NONE;
+    private boolean isSettled;
+    private String failoverState = "no-failover";
+    private @Nullable String rejectedCommand;
+    private @Nullable String replacedDataFile;
+    private @Nullable String replacedDataError;
     private long lostWrites;
     private int lostFiles;
     private String lastLostFile = "";
-
     private SyncCounts counted = new SyncCounts(0, 0, 0);
     private SyncCounts countedBefore = counted;
-
     private final Map<Long, ReplicaProgress> replicas = new LinkedHashMap<>();
 
     /** Returns a new replication ID: 40 random hexadecimal characters. */
@@ -128,12 +97,29 @@ public final class ReplicationState {
         replid = newReplid;
     }
 
+    /** Leaves the master's history at the offset, because one of its commands could not be applied. */
+    public void reject(String command, long offset) {
+        rejectedCommand = command;
+        shift(offset, newReplid());
+    }
+
+    public void keepStream() {
+        streamKept = true;
+    }
+
+    /** Ends the replication history, because further changes will be missing from it. */
+    public void dropStream() {
+        streamKept = false;
+        renew();
+    }
+
     /** Adopts a master's replication ID after a full sync. */
     public void adopt(String newReplid) {
         replid = newReplid;
         replid2 = StreamIdentity.NO_REPLID;
         secondOffset = -1;
         emptied = false;
+        replacedDataError = null;
         rejectedCommand = null;
     }
 
@@ -184,18 +170,19 @@ public final class ReplicationState {
     }
 
     /** Becomes a replica of the given master and starts a new term. */
-    public void follow(String host, int port) {
+    public void follow(String host, int port, long nowMillis) {
+        linkDownSinceMillis = isReplica() && isLinkUp() ? nowMillis : 0;
+        linkHistory.masterChanged(nowMillis);
         term++;
         masterSocket = null;
         masterHost = host;
         masterPort = port;
-        link = LinkState.CONNECT;
-        linkDownSinceMillis = 0;
-        lastIoMillis = 0;
+        link = NO_LINK;
     }
 
     /** Becomes a master and starts a new term. */
-    public void lead() {
+    public void lead(long nowMillis) {
+        linkHistory.masterChanged(nowMillis);
         term++;
         isSettled = true;
         masterSocket = null;
@@ -204,6 +191,110 @@ public final class ReplicationState {
         replacedDataError = null;
         emptied = false;
         rejectedCommand = null;
+    }
+
+    public void failoverEntered(String state) {
+        failoverState = state;
+    }
+
+    // ------------------------------------------------------------------ master link and backlog
+
+    public void linkReported(MasterLink report, long nowMillis) {
+        if (report.state() == LinkState.CONNECTED) {
+            isSettled = true;
+            linkDownSinceMillis = 0;
+        } else if (isLinkUp()) {
+            linkDownSinceMillis = nowMillis;
+        }
+        link = report;
+        masterSocket = report.socket();
+        linkHistory.enter(report.state(), nowMillis);
+    }
+
+    public boolean isLinkUp() {
+        return link.state() == LinkState.CONNECTED;
+    }
+
+    public void forgetMasterSocket() {
+        masterSocket = null;
+    }
+
+    public void receivedUpTo(long offset) {
+        readOffset = offset;
+    }
+
+    public void backlogReported(BacklogState report) {
+        backlog = report;
+    }
+
+    public void replacedDataSaved(String file) {
+        replacedDataFile = file;
+        replacedDataError = null;
+    }
+
+    public void replacedDataNotSaved(String error) {
+        replacedDataError = error;
+    }
+
+    /** The last report on the master link. Meaningful only on a replica. */
+    public MasterLink link() {
+        return link;
+    }
+
+    /** The time at which the link went down, in Unix milliseconds, or 0 if it was never up. */
+    public long linkDownSinceMillis() {
+        return linkDownSinceMillis;
+    }
+
+    /** The connection to the master, or null if none has been reported. */
+    public @Nullable NetSocket masterSocket() {
+        return masterSocket;
+    }
+
+    /** The offset up to which the master's stream has been received, whether applied or not. */
+    public long readOffset() {
+        return readOffset;
+    }
+
+    /**
+     * Whether the replication verticle consumes the change stream: this node has or recently had replicas, or is part
+     * of a replication history. Otherwise the stream is open only for the AOF, if at all.
+     */
+    public boolean isStreamKept() {
+        return streamKept;
+    }
+
+    /** The backlog state last reported by the replication verticle. */
+    public BacklogState backlog() {
+        return backlog;
+    }
+
+    /**
+     * Whether this node has synced with a master or has been a master itself. False on a new replica until its first
+     * sync.
+     */
+    public boolean isSettled() {
+        return isSettled;
+    }
+
+    /** INFO master_failover_state: no-failover, waiting-for-sync or failover-in-progress. */
+    public String failoverState() {
+        return failoverState;
+    }
+
+    /** The master's command that this replica could not apply. Null unless the replica still needs its full sync. */
+    public @Nullable String rejectedCommand() {
+        return rejectedCommand;
+    }
+
+    /** The last file to which this node saved its data before a full sync, or null. */
+    public @Nullable String replacedDataFile() {
+        return replacedDataFile;
+    }
+
+    /** Why that save fails and the full sync waits, or null. */
+    public @Nullable String replacedDataError() {
+        return replacedDataError;
     }
 
     // ------------------------------------------------------------------ sync statistics

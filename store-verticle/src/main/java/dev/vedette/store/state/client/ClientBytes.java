@@ -35,15 +35,11 @@ public final class ClientBytes {
                 + session.replies().heldBytes()
                 + session.connection().heldOutputBytes()
                 + session.connection().heldInputBytes()
-                + (session.transaction == null ? 0 : session.transaction.heldBytes())
-                + (session.watched == null ? 0 : session.watched.heldBytes)
-                + (session.subscriptions == null ? 0 : session.subscriptions.heldBytes)
-                + (session.waiting == null ? 0 : session.waiting.heldBytes())
-                + (session.tracking == null ? 0 : session.tracking.heldBytes());
+                + session.heldBytes();
     }
 
     private static long trackedOutputOf(Session session) {
-        return session.tracking == null
+        return session.tracking() == null
                 ? 0
                 : session.replies().heldBytes() + session.connection().heldOutputBytes();
     }
@@ -69,23 +65,21 @@ public final class ClientBytes {
         trackedOutput = 0;
         long now = clock.nowMillis();
         for (Session session : clients.all()) {
-            if (now - session.lastInteractionMillis > PEAK_MILLIS) {
+            if (now - session.lastInteractionMillis() > PEAK_MILLIS) {
                 session.replies().resetPeak();
             }
-            session.counted.total = of(session);
-            session.counted.trackedOutput = trackedOutputOf(session);
-            total += session.counted.total;
-            trackedOutput += session.counted.trackedOutput;
+            session.counted.update(of(session), trackedOutputOf(session));
+            total += session.counted.total();
+            trackedOutput += session.counted.trackedOutput();
         }
         measuredMillis = now;
     }
 
     /** Records a client's current usage and updates the totals. */
     public void count(Session session, long bytes) {
-        total += bytes - session.counted.total;
-        session.counted.total = bytes;
-        long trackedNow = Math.min(bytes, trackedOutputOf(session));
-        trackedOutput += trackedNow - session.counted.trackedOutput;
-        session.counted.trackedOutput = trackedNow;
+        total += bytes - session.counted.total();
+        trackedOutput -= session.counted.trackedOutput();
+        session.counted.update(bytes, trackedOutputOf(session));
+        trackedOutput += session.counted.trackedOutput();
     }
 }

@@ -1,7 +1,9 @@
 package dev.vedette.store.state.client;
 
 import dev.vedette.commands.Args;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.store.state.session.Subscriptions;
 import dev.vedette.store.state.session.TrackingMode;
 import dev.vedette.store.state.session.Transaction;
 import io.vertx.core.net.SocketAddress;
@@ -31,26 +33,30 @@ public final class ClientLine {
         // Clients share one reply buffer, so report the size that Redis's per-client buffer would have.
         int buffer = Math.clamp(session.replies().peakLength(), REPLY_BUFFER_MIN, REPLY_BUFFER_MAX);
         long unsent = session.connection().pendingOutputBytes();
-        long queued = queuedBytes(session.transaction);
+        long queued = queuedBytes(session.transaction());
         StringBuilder line = new StringBuilder(256);
         line.append("id=").append(session.id());
         line.append(" addr=").append(session.connection().remoteAddress());
         line.append(" laddr=").append(session.connection().localAddress());
         line.append(" fd=").append(session.connection().descriptor());
-        line.append(" name=").append(session.options.name);
+        line.append(" name=").append(session.options.name());
         line.append(" age=").append(seconds(nowMillis - session.createdMillis));
-        line.append(" idle=").append(seconds(nowMillis - session.lastInteractionMillis));
+        line.append(" idle=").append(seconds(nowMillis - session.lastInteractionMillis()));
         line.append(" flags=").append(flags(session));
-        line.append(" db=").append(session.database);
-        line.append(" sub=").append(PubSub.of(session, PubSub.Kind.CHANNEL).size());
-        line.append(" psub=").append(PubSub.of(session, PubSub.Kind.PATTERN).size());
-        line.append(" ssub=").append(PubSub.of(session, PubSub.Kind.SHARD).size());
+        line.append(" db=").append(session.database());
+        line.append(" sub=")
+                .append(session.subscriptions(Subscriptions.Kind.CHANNEL).size());
+        line.append(" psub=")
+                .append(session.subscriptions(Subscriptions.Kind.PATTERN).size());
+        line.append(" ssub=")
+                .append(session.subscriptions(Subscriptions.Kind.SHARD).size());
         line.append(" multi=")
                 .append(
-                        session.transaction == null
+                        session.transaction() == null
                                 ? -1
-                                : session.transaction.queued().size());
-        line.append(" watch=").append(session.watched == null ? 0 : session.watched.keys.size());
+                                : session.transaction().queued().size());
+        line.append(" watch=")
+                .append(session.watched() == null ? 0 : session.watched().keys.size());
         line.append(" qbuf=").append(input);
         line.append(" qbuf-free=0");
         line.append(" argv-mem=").append(argumentBytes);
@@ -62,17 +68,17 @@ public final class ClientLine {
         line.append(" omem=").append(unsent);
         line.append(" tot-mem=").append(ClientBytes.of(session) + commandBytes + argumentBytes);
         line.append(" events=").append(unsent > 0 ? "rw" : "r");
-        line.append(" cmd=").append(session.lastCommand);
+        line.append(" cmd=").append(session.lastCommand());
         line.append(" user=").append(session.userName());
-        TrackingMode tracking = session.tracking;
+        TrackingMode tracking = session.tracking();
         line.append(" redir=").append(tracking == null ? -1 : tracking.redirect);
         line.append(" resp=").append(session.replies().protocol());
-        line.append(" lib-name=").append(session.options.libraryName);
-        line.append(" lib-ver=").append(session.options.libraryVersion);
-        line.append(" tot-net-in=").append(session.traffic.receivedBytes);
+        line.append(" lib-name=").append(session.options.libraryName());
+        line.append(" lib-ver=").append(session.options.libraryVersion());
+        line.append(" tot-net-in=").append(session.traffic.receivedBytes());
         line.append(" tot-net-out=").append(session.replies().takenBytes());
-        line.append(" tot-cmds=").append(session.traffic.commands);
-        if (session.options.followsRedirects) {
+        line.append(" tot-cmds=").append(session.traffic.commands());
+        if (session.options.has(Flag.FOLLOWS_REDIRECTS)) {
             line.append(" capa=r");
         }
         return line.toString();
@@ -95,23 +101,23 @@ public final class ClientLine {
     /** Returns the letters of the {@code flags} field. */
     public static String flags(Session session) {
         StringBuilder flags = new StringBuilder();
-        flag(flags, session.options.monitor, 'O');
-        flag(flags, session.kind == Session.Kind.REPLICA && !session.options.monitor, 'S');
-        flag(flags, session.kind == Session.Kind.MASTER, 'M');
+        flag(flags, session.options.has(Flag.MONITOR), 'O');
+        flag(flags, session.kind() == Session.Kind.REPLICA && !session.options.has(Flag.MONITOR), 'S');
+        flag(flags, session.kind() == Session.Kind.MASTER, 'M');
         flag(flags, session.isSubscribed(), 'P');
         flag(flags, session.inTransaction(), 'x');
-        flag(flags, session.isBlocked() || session.postponed, 'b');
-        TrackingMode tracking = session.tracking;
+        flag(flags, session.isBlocked() || session.isPostponed(), 'b');
+        TrackingMode tracking = session.tracking();
         flag(flags, tracking != null, 't');
-        flag(flags, tracking != null && tracking.redirectBroken, 'R');
+        flag(flags, tracking != null && tracking.isRedirectBroken(), 'R');
         flag(flags, tracking != null && tracking.broadcast, 'B');
         flag(flags, session.isWatchBroken(), 'd');
-        flag(flags, session.closing, 'c');
-        flag(flags, session.unixSocket, 'U');
-        flag(flags, session.options.readsFromReplica, 'r');
-        flag(flags, session.options.noEvict, 'e');
-        flag(flags, session.options.noTouch, 'T');
-        flag(flags, session.options.importSource, 'I');
+        flag(flags, session.isClosing(), 'c');
+        flag(flags, session.isUnixSocket(), 'U');
+        flag(flags, session.options.has(Flag.READS_FROM_REPLICA), 'r');
+        flag(flags, session.options.has(Flag.NO_EVICT), 'e');
+        flag(flags, session.options.has(Flag.NO_TOUCH), 'T');
+        flag(flags, session.options.has(Flag.IMPORT_SOURCE), 'I');
         return flags.isEmpty() ? "N" : flags.toString();
     }
 

@@ -78,7 +78,7 @@ public final class Pauses {
 
     /** Returns whether the client's current or last command is a blocking pop, which leaves no copy on the server. */
     public static boolean pops(Session client) {
-        return BLOCKING_POPS.contains(client.lastCommand);
+        return BLOCKING_POPS.contains(client.lastCommand());
     }
 
     public boolean postponesPop(Session client) {
@@ -169,8 +169,8 @@ public final class Pauses {
     void resumeClients() {
         List<Session> resumed = new ArrayList<>();
         for (Session session : clients.all()) {
-            if (session.postponed) {
-                session.postponed = false;
+            if (session.isPostponed()) {
+                session.endPostponement();
                 resumed.add(session);
             }
         }

@@ -4,7 +4,7 @@ import dev.vedette.store.state.gate.CommitRounds;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
-import dev.vedette.store.state.session.Subscriptions;
+import dev.vedette.store.state.session.Subscriptions.Kind;
 import dev.vedette.syntax.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -23,9 +23,6 @@ public final class PubSub {
     private static final byte[] PATTERN_MESSAGE = "pmessage".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] SHARD_MESSAGE = "smessage".getBytes(StandardCharsets.US_ASCII);
 
-    /** Approximate bookkeeping overhead per subscription, excluding the channel name. */
-    private static final int SUBSCRIPTION_BYTES = 250;
-
     /** With at least this many receivers, each I/O loop gets one shared message instead of a copy per receiver. */
     private static final int SHARED_RECEIVERS_MIN = 8;
     /** Longer messages need no sharing, because reply buffers already reference them without copying. */
@@ -43,21 +40,6 @@ public final class PubSub {
         this.commits = commits;
     }
 
-    /** The three kinds of subscription. */
-    public enum Kind {
-        CHANNEL("subscribe", "unsubscribe"),
-        PATTERN("psubscribe", "punsubscribe"),
-        SHARD("ssubscribe", "sunsubscribe");
-
-        final String on;
-        final String off;
-
-        Kind(String on, String off) {
-            this.on = on;
-            this.off = off;
-        }
-    }
-
     /** Returns all channels of the kind, with their subscribers. */
     public Map<ByteKey, Set<Session>> all(Kind kind) {
         return switch (kind) {
@@ -67,29 +49,11 @@ public final class PubSub {
         };
     }
 
-    /** Returns the session's subscriptions of the kind. */
-    public static Set<ByteKey> of(Session session, Kind kind) {
-        return session.subscriptions == null ? Set.of() : of(session.subscriptions, kind);
-    }
-
-    private static Set<ByteKey> of(Subscriptions own, Kind kind) {
-        return switch (kind) {
-            case CHANNEL -> own.channels;
-            case PATTERN -> own.patterns;
-            case SHARD -> own.shardChannels;
-        };
-    }
-
     /** Subscribes the client and sends the confirmation. */
     public void subscribe(Session session, Kind kind, byte[] channel) {
         ByteKey key = new ByteKey(channel);
-        if (session.subscriptions == null) {
-            session.subscriptions = new Subscriptions();
-        }
-        Subscriptions own = session.subscriptions;
-        if (of(own, kind).add(key)) {
+        if (session.subscribe(kind, key)) {
             all(kind).computeIfAbsent(key, k -> new LinkedHashSet<>()).add(session);
-            own.heldBytes += SUBSCRIPTION_BYTES + key.heldBytes();
         }
         confirm(session, kind, kind.on, channel);
     }
@@ -117,7 +81,7 @@ public final class PubSub {
      * with a null channel.
      */
     public void unsubscribeAll(Session session, Kind kind) {
-        Set<ByteKey> own = of(session, kind);
+        Set<ByteKey> own = session.subscriptions(kind);
         if (own.isEmpty()) {
             confirm(session, kind, kind.off, null);
             return;
@@ -130,19 +94,14 @@ public final class PubSub {
     /** Removes all the client's subscriptions without confirmations. */
     public void remove(Session session) {
         for (Kind kind : Kind.values()) {
-            for (ByteKey key : of(session, kind).toArray(new ByteKey[0])) {
+            for (ByteKey key : session.subscriptions(kind).toArray(new ByteKey[0])) {
                 forget(session, kind, key);
             }
         }
     }
 
     private void forget(Session session, Kind kind, ByteKey key) {
-        Subscriptions own = session.subscriptions;
-        if (own != null && of(own, kind).remove(key)) {
-            own.heldBytes -= SUBSCRIPTION_BYTES + key.heldBytes();
-            if (own.heldBytes == 0) {
-                session.subscriptions = null;
-            }
+        if (session.unsubscribe(kind, key)) {
             Set<Session> sessions = all(kind).get(key);
             if (sessions != null && sessions.remove(session) && sessions.isEmpty()) {
                 all(kind).remove(key);
@@ -167,8 +126,9 @@ public final class PubSub {
 
     private static int countShown(Session session, Kind kind) {
         return kind == Kind.SHARD
-                ? of(session, kind).size()
-                : of(session, Kind.CHANNEL).size() + of(session, Kind.PATTERN).size();
+                ? session.subscriptions(kind).size()
+                : session.subscriptions(Kind.CHANNEL).size()
+                        + session.subscriptions(Kind.PATTERN).size();
     }
 
     /**

@@ -108,13 +108,13 @@ public final class Tracking {
 
     /** Turns tracking on for the client, or changes its mode. BCAST prefixes registered earlier are kept. */
     public void enable(Session session, TrackingMode mode) {
-        TrackingMode before = session.tracking;
+        TrackingMode before = session.tracking();
         if (before == null) {
             clients++;
         } else {
             mode.prefixes.addAll(before.prefixes);
         }
-        session.tracking = mode;
+        session.track(mode);
         for (ByteKey prefix : mode.prefixes) {
             prefixes.computeIfAbsent(prefix, p -> new Prefix()).clients.add(session);
         }
@@ -122,11 +122,11 @@ public final class Tracking {
 
     /** Turns tracking off for the client. */
     public void disable(Session session) {
-        TrackingMode mode = session.tracking;
+        TrackingMode mode = session.tracking();
         if (mode == null) {
             return;
         }
-        session.tracking = null;
+        session.track(null);
         clients--;
         for (ByteKey name : mode.prefixes) {
             Prefix prefix = prefixes.get(name);
@@ -153,8 +153,8 @@ public final class Tracking {
 
     /** Returns whether the keys that the client's current command reads must be recorded. */
     public static boolean tracksReads(Session session) {
-        TrackingMode mode = session.tracking;
-        return mode != null && !mode.broadcast && (mode.caching ? !mode.optOut : !mode.optIn);
+        TrackingMode mode = session.tracking();
+        return mode != null && !mode.broadcast && (mode.isCaching() ? !mode.optOut : !mode.optIn);
     }
 
     /** Records the client as a reader of the key. */
@@ -171,9 +171,9 @@ public final class Tracking {
      */
     public void end(Session session, boolean isClientCommand) {
         running = null;
-        TrackingMode mode = session.tracking;
-        if (mode != null && mode.caching && !session.inTransaction() && !isClientCommand) {
-            mode.caching = false;
+        TrackingMode mode = session.tracking();
+        if (mode != null && mode.isCaching() && !session.inTransaction() && !isClientCommand) {
+            mode.endCaching();
         }
         if (unsettled) {
             sendPending(session);
@@ -241,7 +241,7 @@ public final class Tracking {
         items -= ids.size();
         for (long id : ids) {
             Session reader = registry.get(id);
-            TrackingMode mode = reader == null ? null : reader.tracking;
+            TrackingMode mode = reader == null ? null : reader.tracking();
             if (reader == null || mode == null || mode.broadcast || mode.noLoop && reader == running) {
                 continue;
             }
@@ -284,7 +284,7 @@ public final class Tracking {
 
     private void sendPending(@Nullable Session ran) {
         unsettled = false;
-        TrackingMode mode = ran == null ? null : ran.tracking;
+        TrackingMode mode = ran == null ? null : ran.tracking();
         for (byte[] key : held) {
             if (ran != null && mode != null) {
                 invalidate(ran, mode, List.of(new ByteKey(key)));
@@ -294,8 +294,8 @@ public final class Tracking {
         if (emptied) {
             emptied = false;
             for (Session session : registry.all()) {
-                if (session.tracking != null) {
-                    invalidate(session, session.tracking, null);
+                if (session.tracking() != null) {
+                    invalidate(session, session.tracking(), null);
                 }
             }
         }
@@ -308,7 +308,7 @@ public final class Tracking {
         }
         List<ByteKey> all = List.copyOf(prefix.changed.keySet());
         for (Session session : prefix.clients) {
-            TrackingMode mode = session.tracking;
+            TrackingMode mode = session.tracking();
             if (mode != null) {
                 List<ByteKey> keys = mode.noLoop ? byOthers(prefix, session.id()) : all;
                 if (!keys.isEmpty()) {
@@ -365,7 +365,7 @@ public final class Tracking {
     }
 
     private void notifyRedirectBroken(Session session, TrackingMode mode) {
-        mode.redirectBroken = true;
+        mode.breakRedirect();
         if (session.replies().protocol() == 3) {
             encoded.clear();
             encoded.array(2);

@@ -16,36 +16,26 @@ import java.util.function.IntFunction;
 /** Tracks the keys that clients WATCH, and makes a client's EXEC fail when one of them changes. */
 public final class Watches {
 
-    /** Approximate bookkeeping overhead per watched key, excluding its name. */
-    private static final int WATCHED_BYTES = 200;
-
     private final Map<WatchedKey, Set<WatchList>> watchers = new HashMap<>();
 
     /** Adds a key to the client's watched keys. */
     public void watch(Session session, Database database, byte[] key) {
         WatchedKey watched = new WatchedKey(database.number(), new ByteKey(key));
-        if (session.watched == null) {
-            session.watched = new WatchList();
-        }
-        WatchList list = session.watched;
+        WatchList list = session.beginWatching();
         if (watchers.computeIfAbsent(watched, k -> new LinkedHashSet<>()).add(list)) {
-            list.keys.add(watched);
-            list.heldBytes += WATCHED_BYTES + watched.key().heldBytes();
-            if (isExpired(database, key)) {
-                list.expired.add(watched);
-            }
+            list.add(watched, isExpired(database, key));
         }
     }
 
     /** Discards the client's queued transaction and its watched keys. */
     public void endTransaction(Session session) {
-        session.transaction = null;
+        session.endTransaction();
         unwatch(session);
     }
 
     /** Removes all the client's watched keys. */
     public void unwatch(Session session) {
-        WatchList list = session.watched;
+        WatchList list = session.watched();
         if (list == null) {
             return;
         }
@@ -55,7 +45,7 @@ public final class Watches {
                 watchers.remove(watched);
             }
         }
-        session.watched = null;
+        session.endWatching();
     }
 
     /** Fails the transactions of the clients that watch a modified or deleted key. */
@@ -69,12 +59,7 @@ public final class Watches {
             return;
         }
         for (WatchList list : lists) {
-            // Removing a key that had already expired at the time of WATCH does not count as a change.
-            if (!list.expired.contains(watched) || exists(database, key)) {
-                list.broken = true;
-            } else {
-                list.expired.remove(watched);
-            }
+            list.touched(watched, database);
         }
     }
 
@@ -98,35 +83,20 @@ public final class Watches {
                 boolean after = other != database && exists(other, key);
                 boolean afterExpired = after && isExpired(other, key);
                 if (before || after) {
-                    entry.getValue().forEach(list -> exchanged(list, watched, before, after, afterExpired));
+                    entry.getValue().forEach(list -> list.exchanged(watched, before, after, afterExpired));
                 }
             }
         }
     }
 
-    private static void exchanged(
-            WatchList list, WatchedKey watched, boolean before, boolean after, boolean afterExpired) {
-        if (list.expired.contains(watched)) {
-            if (!after) {
-                list.expired.remove(watched);
-            } else if (!afterExpired) {
-                list.broken = true;
-            }
-        } else if (!before && afterExpired) {
-            list.expired.add(watched);
-        } else {
-            list.broken = true;
-        }
-    }
-
     /** Returns whether any of the client's watched keys has expired since WATCH. */
     public boolean expiredSince(Session session, IntFunction<Database> databases) {
-        WatchList list = session.watched;
+        WatchList list = session.watched();
         if (list == null) {
             return false;
         }
         for (WatchedKey watched : list.keys) {
-            if (!list.expired.contains(watched)
+            if (!list.wasExpired(watched)
                     && isExpired(
                             databases.apply(watched.database()), watched.key().bytes())) {
                 return true;

@@ -15,43 +15,119 @@ public final class AppendOnlyState implements ReplyGate.Reader {
         ON
     }
 
-    public Phase phase = Phase.OFF;
-
     /** Gates replies and replication on the disk. */
     public final DiskProgress progress = new DiskProgress();
 
+    public final BackgroundJob rewrite = new BackgroundJob();
+
+    private Phase phase = Phase.OFF;
+    private boolean reloading;
+
+    private int consecutiveFailures;
+    private boolean inTransaction;
+    private @Nullable String writeError;
+    private long currentBytes;
+    private long rewrittenBytes;
+    private long delayedSyncs;
+    private long waitingBytes;
+
+    public void enter(Phase next) {
+        phase = next;
+    }
+
     /** True while {@code appendonly} is on, even if the first base file is not complete yet. */
-    public boolean enabled;
+    public boolean isEnabled() {
+        return phase != Phase.OFF;
+    }
+
+    public void opened(long baseBytes, long allBytes) {
+        rewrittenBytes = baseBytes;
+        currentBytes = allBytes;
+    }
+
+    public void appended(long bytes) {
+        currentBytes += bytes;
+    }
+
+    public void rewritten(long bytes) {
+        opened(bytes, bytes);
+        rewrite.recordOutcome(true);
+        forgetFailures();
+    }
+
+    public void rewriteFailed() {
+        rewrite.recordOutcome(false);
+        consecutiveFailures++;
+    }
+
+    /** Ends the backoff of automatic rewrites. */
+    public void forgetFailures() {
+        consecutiveFailures = 0;
+    }
+
+    /** Makes the server refuse writes for the given reason, or accept them again if it is null. */
+    public void refuseWrites(@Nullable String reason) {
+        writeError = reason;
+    }
+
+    public void countDelayedSync() {
+        delayedSyncs++;
+    }
+
+    public void sampleQueue(long bytes) {
+        waitingBytes = bytes;
+    }
+
+    public void deferRewrites(boolean defer) {
+        inTransaction = defer;
+    }
+
+    public void markReloading(boolean active) {
+        reloading = active;
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
     /** True during DEBUG LOADAOF. Replication from a master must not start meanwhile. */
-    public boolean reloading;
-
-    public boolean rewriteInProgress;
-    public boolean rewriteScheduled;
-    /** Wall-clock start time of the current rewrite. */
-    public long rewriteStartMillis;
-    /** Duration of the last rewrite, or -1 if there was none. */
-    public long lastRewriteSeconds = -1;
-
-    public boolean lastRewriteFailed;
-    /** Rewrites started since the server started. */
-    public long rewrites;
-
-    public int consecutiveFailures;
+    public boolean isReloading() {
+        return reloading;
+    }
 
     /** True during EXEC. A rewrite requested by a queued command starts after the transaction. */
-    public boolean inTransaction;
+    public boolean defersRewrites() {
+        return inTransaction;
+    }
 
     /** Why the AOF cannot be written at present, or null. */
-    public @Nullable String writeError;
+    public @Nullable String writeError() {
+        return writeError;
+    }
+
+    public int consecutiveFailures() {
+        return consecutiveFailures;
+    }
 
     /** Total size of the base and incremental files. */
-    public long currentBytes;
+    public long currentBytes() {
+        return currentBytes;
+    }
+
     /** The value of {@link #currentBytes} after the last rewrite or at start-up. */
-    public long rewrittenBytes;
+    public long rewrittenBytes() {
+        return rewrittenBytes;
+    }
+
     /** How often writes had to wait for a slow disk (INFO aof_delayed_fsync). */
-    public long delayedSyncs;
+    public long delayedSyncs() {
+        return delayedSyncs;
+    }
+
     /** Bytes submitted to the writer thread but not yet written. */
-    public long waitingBytes;
+    public long waitingBytes() {
+        return waitingBytes;
+    }
 
     @Override
     public Verdict check(ReplyGate.Position position) {

@@ -10,13 +10,13 @@ public final class CommitRounds extends ReplyRounds {
     /** Makes the client's buffered output wait for the open round. Does nothing unless enabled. */
     public void await(Session client) {
         if (isEnabled()) {
-            client.commitRound = join();
+            client.awaitRound(join());
         }
     }
 
     /** Makes a read wait only for the changes up to the stream's current offset. The reply may be stale. */
     public void awaitChanges(Session client, long offset) {
-        client.commitRound = Math.max(client.commitRound, joinChanges(offset));
+        client.awaitRound(joinChanges(offset));
     }
 
     Verdict check(long round) {

@@ -82,7 +82,7 @@ public final class HeldReplies {
     /** Releases the binding of {@link #begin}. Call when the client has no output that has not been submitted or sent. */
     public void end() {
         epoch = NO_EPOCH;
-        client.commitRound = 0;
+        client.forgetRound();
     }
 
     /** Adds bytes to the next batch, and takes ownership of them. */
@@ -107,24 +107,24 @@ public final class HeldReplies {
         return !closed
                 && writes == null
                 && isEmpty()
-                && client.outputHolds == 0
+                && !client.isOutputHeld()
                 && gate.check(position()) == Verdict.PASS;
     }
 
     /** Returns true if the client has written since its output was last checked, as under CLIENT REPLY OFF. */
     public boolean hasUncheckedWrite() {
-        return client.changedSequence != checkedWrite;
+        return client.changedSequence() != checkedWrite;
     }
 
     /** Returns true if a message from the running command may be sent without a check at the end of that command. */
     public boolean isOpen() {
-        return !closed && isEmpty() && client.commitRound == 0 && client.outputHolds == 0 && gate.isOpen();
+        return !closed && isEmpty() && client.commitRound() == 0 && !client.isOutputHeld() && gate.isOpen();
     }
 
     private Position position() {
         begin();
-        checkedWrite = client.changedSequence;
-        return gate.end(epoch, checkedWrite, Math.max(joinedRound, client.commitRound));
+        checkedWrite = client.changedSequence();
+        return gate.end(epoch, checkedWrite, Math.max(joinedRound, client.commitRound()));
     }
 
     /**
@@ -181,7 +181,7 @@ public final class HeldReplies {
                 outlet.discarded();
                 return false;
             }
-            if (verdict != Verdict.PASS || client.outputHolds > 0) {
+            if (verdict != Verdict.PASS || client.isOutputHeld()) {
                 break;
             }
             batches.remove();

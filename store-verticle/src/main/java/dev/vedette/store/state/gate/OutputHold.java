@@ -16,8 +16,8 @@ public final class OutputHold {
     /** Holds the session's output or, if it runs a script, that of the script's caller. */
     public OutputHold(ReplyGate gate, Session session) {
         this.gate = gate;
-        client = session.caller == null ? session : session.caller;
-        client.outputHolds++;
+        client = session.client();
+        client.holdOutput();
     }
 
     /** Sends the output, or closes the connection if the change has failed. Only the first call has an effect. */
@@ -27,7 +27,7 @@ public final class OutputHold {
         }
         ended = true;
         if (failure == null) {
-            client.outputHolds--;
+            client.releaseOutput();
             gate.advance();
         } else {
             log.log(

@@ -97,7 +97,7 @@ public final class ReplyGate {
     /** Makes the client's output wait for the open round, and returns that round, or 0 without a write quorum. */
     public long joinRound(Session client) {
         commits.await(client);
-        return hasRounds() ? client.commitRound : 0;
+        return hasRounds() ? client.commitRound() : 0;
     }
 
     /** Returns the verdict on output that waits only for this round. */

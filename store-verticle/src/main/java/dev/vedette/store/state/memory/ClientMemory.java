@@ -4,6 +4,7 @@ import dev.vedette.store.state.client.ClientBytes;
 import dev.vedette.store.state.client.ClientLine;
 import dev.vedette.store.state.client.ClientRegistry;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
@@ -61,7 +62,7 @@ public final class ClientMemory {
     /** Updates the client's usage and evicts clients if a limit is exceeded. Must not be called during a command. */
     public void check(Session session) {
         long now = ClientBytes.of(session);
-        long more = now - session.counted.total;
+        long more = now - session.counted.total();
         if (more > RECOUNT_BYTES_MIN || more < -RECOUNT_BYTES_MIN || evictionDue) {
             evictionDue = false;
             bytes.count(session, now);
@@ -98,7 +99,7 @@ public final class ClientMemory {
     public long unreadBytesMax(Session session, long most) {
         bytes.count(session, ClientBytes.of(session));
         evictionDue = true;
-        long left = room.clientBytesMax() / 2 - bytes.total() + session.counted.total;
+        long left = room.clientBytesMax() / 2 - bytes.total() + session.counted.total();
         return Math.clamp(left - left / 4, LIMIT_BYTES_MIN, most);
     }
 
@@ -130,7 +131,7 @@ public final class ClientMemory {
     private long evictableBytes() {
         long sum = 0;
         for (Session session : clients.all()) {
-            sum += session.options.noEvict ? 0 : session.counted.total;
+            sum += session.options.has(Flag.NO_EVICT) ? 0 : session.counted.total();
         }
         return sum;
     }
@@ -141,17 +142,17 @@ public final class ClientMemory {
         }
         List<Session> largest = new ArrayList<>();
         for (Session session : clients.all()) {
-            if (session.kind == Session.Kind.NORMAL && session.options.noEvict == spared) {
+            if (session.kind() == Session.Kind.NORMAL && session.options.has(Flag.NO_EVICT) == spared) {
                 largest.add(session);
             }
         }
-        largest.sort(Comparator.comparingLong((Session session) -> session.counted.total)
+        largest.sort(Comparator.comparingLong((Session session) -> session.counted.total())
                 .reversed());
         for (int i = 0; i < largest.size() && bytes.total() > limit; i++) {
             Session session = largest.get(i);
             instance.log.log(Level.INFO, "Evicting client: " + ClientLine.of(session, instance.clock.nowMillis()));
             stats.increment(Counter.EVICTED_CLIENTS);
-            session.closing = true;
+            session.markClosing();
             session.connection().closeNow();
             forget(session);
         }

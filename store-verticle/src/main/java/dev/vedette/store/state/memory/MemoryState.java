@@ -14,12 +14,20 @@ public final class MemoryState {
     public final MemoryHeadroom headroom;
     public final ClientMemory clients;
     /** Notified when serving a client throws an OutOfMemoryError. */
-    public Consumer<OutOfMemoryError> outOfMemory = error -> {};
+    private Consumer<OutOfMemoryError> outOfMemory = error -> {};
 
     public MemoryState(Instance instance, Dataset dataset, ClientRegistry registry, ServerStats stats) {
         ClientBytes bytes = new ClientBytes(registry, instance.clock);
         usage = new MemoryUse(dataset.keyspace, bytes, dataset.changes, dataset.replication, instance.config);
         headroom = new MemoryHeadroom(usage, instance.clock, instance.log);
         clients = new ClientMemory(registry, bytes, headroom, instance, stats);
+    }
+
+    public void onOutOfMemory(Consumer<OutOfMemoryError> listener) {
+        outOfMemory = listener;
+    }
+
+    public void reportOutOfMemory(OutOfMemoryError error) {
+        outOfMemory.accept(error);
     }
 }

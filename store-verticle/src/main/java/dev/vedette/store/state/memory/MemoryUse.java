@@ -95,7 +95,7 @@ public final class MemoryUse {
      * yet.
      */
     public long replicationBytes() {
-        return replication.backlog.memoryBytesAt(changes.offset());
+        return replication.backlog().memoryBytesAt(changes.offset());
     }
 
     /**
@@ -103,7 +103,7 @@ public final class MemoryUse {
      * so that they can resume after a broken link.
      */
     public long retainedBytes() {
-        return replication.backlog.retainedBytes();
+        return replication.backlog().retainedBytes();
     }
 
     /**

@@ -2,18 +2,64 @@ package dev.vedette.store.state.session;
 
 /** A client's traffic: its totals for CLIENT LIST, and the facts that a failover or a shutdown needs. */
 public final class ClientTotals {
-    public long receivedBytes;
-    public long commands;
+    private long receivedBytes;
+    private long commands;
+    private boolean hasWritten;
+    private boolean postponedWrite;
+    private boolean usedData;
+    private long firstReadOnlyMillis;
+
+    public void received(int bytes) {
+        receivedBytes += bytes;
+    }
+
+    public void countCommand() {
+        commands++;
+    }
+
+    void wrote() {
+        hasWritten = true;
+    }
+
+    public void postponed(boolean write) {
+        postponedWrite = write;
+    }
+
+    /** Records a use of data on a former master. Returns whether it is the first. */
+    public boolean useData() {
+        boolean first = !usedData;
+        usedData = true;
+        return first;
+    }
+
+    /** Records a READONLY reply of a former master. Returns the milliseconds since the first one. */
+    public long refusedWrite(long nowMillis) {
+        if (firstReadOnlyMillis == 0) {
+            firstReadOnlyMillis = nowMillis;
+        }
+        return nowMillis - firstReadOnlyMillis;
+    }
+
+    public long receivedBytes() {
+        return receivedBytes;
+    }
+
+    public long commands() {
+        return commands;
+    }
 
     /** Whether the client has run a command that may write. */
-    public boolean hasWritten;
+    public boolean hasWritten() {
+        return hasWritten;
+    }
 
     /** Whether the last command that a pause postponed may write to the dataset. */
-    public boolean postponedWrite;
+    public boolean postponedWrite() {
+        return postponedWrite;
+    }
 
     /** Whether the client has used data on a former master. Not maintained on other servers. */
-    public boolean usedData;
-
-    /** When a former master first replied READONLY to the client, in Unix milliseconds, or 0. */
-    public long firstReadOnlyMillis;
+    public boolean usedData() {
+        return usedData;
+    }
 }

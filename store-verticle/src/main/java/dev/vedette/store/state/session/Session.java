@@ -1,13 +1,14 @@
 package dev.vedette.store.state.session;
 
 import dev.vedette.acl.User;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The per-client state that commands use: identity, selected database, protocol, transaction and subscriptions.
  *
- * <p>The fields are unsynchronized and owned by the event loop. All output goes through the reply buffer.
+ * <p>Owned by the event loop. All output goes through the reply buffer.
  */
 public final class Session {
     private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\p{XDigit}{8}-(cmd|pubsub)");
@@ -26,55 +27,32 @@ public final class Session {
     private final SessionTransport connection;
     private final Replies replies = new Replies();
 
-    /** Times of the connection's creation and (next field) its last command, in Unix milliseconds. */
+    /** The time of the connection's creation, in Unix milliseconds. */
     public final long createdMillis;
 
-    public long lastInteractionMillis;
-
-    public Kind kind = Kind.NORMAL;
-    public int database;
-
-    /** In cluster mode, the hash slot of the current command's keys, or -1 if it has none. */
-    public int slot = -1;
-
-    public boolean authenticated;
-    /** The authenticated user. Null means unrestricted access, as for this node's master and internal sessions. */
-    public @Nullable User account;
-    /** The full name of the last recognized command. */
-    public String lastCommand = "NULL";
-
-    /** For a script's internal session, the client that is running the script. Otherwise null. */
-    public @Nullable Session caller;
-
-    public boolean closing;
-    /** Whether the client connected through the Unix socket. */
-    public boolean unixSocket;
-    /** The replication offset after the client's last command. WAIT waits for this offset. */
-    public long writeOffset;
-    /** The change stream's sequence number after the client's last command. */
-    public long seenSequence;
-    /** The change stream's sequence number after the client's last command that may have written data. */
-    public long changedSequence;
-
-    /** In quorum mode, the round that must be committed before the client's buffered output is sent; 0 for none. */
-    public long commitRound;
+    private long lastInteractionMillis;
+    private Kind kind = Kind.NORMAL;
+    private int database;
+    private int slot = -1;
+    private boolean authenticated;
+    private @Nullable User account;
+    private String lastCommand = "NULL";
+    private @Nullable Session caller;
+    private boolean closing;
+    private boolean unixSocket;
+    private long writeOffset;
+    private long changedSequence;
+    private long commitRound;
     /** The number of uncommitted changes of the map for which the client's output waits. */
-    public int outputHolds;
-    /** Whether the client's next command is waiting for CLIENT PAUSE to end. */
-    public boolean postponed;
+    private int outputHolds;
 
-    /** The CLIENT TRACKING settings, or null if tracking is off. */
-    public @Nullable TrackingMode tracking;
-
-    /** The wait that blocks this client, or null. */
-    public @Nullable Wait waiting;
-
-    /** The open transaction, or null outside of MULTI. */
-    public @Nullable Transaction transaction;
-    /** The watched keys, or null if there are none. */
-    public @Nullable WatchList watched;
+    private boolean postponed;
+    private @Nullable TrackingMode tracking;
+    private @Nullable Wait waiting;
+    private @Nullable Transaction transaction;
+    private @Nullable WatchList watched;
     /** The subscriptions, or null if there are none. */
-    public @Nullable Subscriptions subscriptions;
+    private @Nullable Subscriptions subscriptions;
 
     public final ClientOptions options = new ClientOptions();
     public final ClientTotals traffic = new ClientTotals();
@@ -142,7 +120,7 @@ public final class Session {
 
     /** Returns whether a watched key has changed, so that EXEC must reply with null. */
     public boolean isWatchBroken() {
-        return watched != null && watched.broken;
+        return watched != null && watched.isBroken();
     }
 
     public boolean isSubscribed() {
@@ -172,6 +150,263 @@ public final class Session {
 
     /** Returns whether the client has the name that a sentinel gives to its links. */
     public boolean isSentinel() {
-        return SENTINEL_NAME.matcher(options.name).matches();
+        return SENTINEL_NAME.matcher(options.name()).matches();
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public int database() {
+        return database;
+    }
+
+    /** In cluster mode, the hash slot of the current command's keys, or -1 if it has none. */
+    public int slot() {
+        return slot;
+    }
+
+    public boolean isAuthenticated() {
+        return authenticated;
+    }
+
+    /** The authenticated user. Null means unrestricted access, as for this node's master and internal sessions. */
+    public @Nullable User account() {
+        return account;
+    }
+
+    /** The full name of the last recognized command. */
+    public String lastCommand() {
+        return lastCommand;
+    }
+
+    public long lastInteractionMillis() {
+        return lastInteractionMillis;
+    }
+
+    /** For a script's internal session, the client that is running the script. Otherwise null. */
+    public @Nullable Session caller() {
+        return caller;
+    }
+
+    public boolean isClosing() {
+        return closing;
+    }
+
+    /** Whether the client connected through the Unix socket. */
+    public boolean isUnixSocket() {
+        return unixSocket;
+    }
+
+    /** The replication offset after the client's last command. WAIT waits for this offset. */
+    public long writeOffset() {
+        return writeOffset;
+    }
+
+    /** The change stream's sequence number after the client's last command that may have written data. */
+    public long changedSequence() {
+        return changedSequence;
+    }
+
+    /** In quorum mode, the round that must be committed before the client's buffered output is sent; 0 for none. */
+    public long commitRound() {
+        return commitRound;
+    }
+
+    /** Whether the client's next command is waiting for CLIENT PAUSE to end. */
+    public boolean isPostponed() {
+        return postponed;
+    }
+
+    /** The CLIENT TRACKING settings, or null if tracking is off. */
+    public @Nullable TrackingMode tracking() {
+        return tracking;
+    }
+
+    /** The wait that blocks this client, or null. */
+    public @Nullable Wait waiting() {
+        return waiting;
+    }
+
+    /** The open transaction, or null outside of MULTI. */
+    public @Nullable Transaction transaction() {
+        return transaction;
+    }
+
+    /** The watched keys, or null if there are none. */
+    public @Nullable WatchList watched() {
+        return watched;
+    }
+
+    /** Returns the client that runs this session's script, or else this session. */
+    public Session client() {
+        return caller == null ? this : caller;
+    }
+
+    public boolean isOutputHeld() {
+        return outputHolds > 0;
+    }
+
+    public Set<ByteKey> subscriptions(Subscriptions.Kind type) {
+        return subscriptions == null ? Set.of() : subscriptions.of(type);
+    }
+
+    /** Returns the heap bytes held for MULTI, WATCH, subscriptions, blocking and tracking. */
+    public long heldBytes() {
+        return (transaction == null ? 0 : transaction.heldBytes())
+                + (watched == null ? 0 : watched.heldBytes())
+                + (subscriptions == null ? 0 : subscriptions.heldBytes())
+                + (waiting == null ? 0 : waiting.heldBytes())
+                + (tracking == null ? 0 : tracking.heldBytes());
+    }
+
+    // ------------------------------------------------------------------ identity
+
+    public void assignUser(User user, boolean loggedIn) {
+        account = user;
+        authenticated = loggedIn;
+    }
+
+    /** Lets an internal client run commands without a login. */
+    public void trust() {
+        authenticated = true;
+    }
+
+    /** Makes this the client that applies a master's stream, an AOF or an imported slot. */
+    public void becomeMaster() {
+        kind = Kind.MASTER;
+        trust();
+    }
+
+    public void becomeReplica() {
+        kind = Kind.REPLICA;
+    }
+
+    /** Gives a script's internal session the identity and database of the client that runs the script. */
+    public void actFor(Session client) {
+        caller = client;
+        kind = client.kind;
+        account = client.account;
+        database = client.database;
+    }
+
+    public void markUnixSocket() {
+        unixSocket = true;
+    }
+
+    /** Stops the processing of the client's commands. It cannot be undone. */
+    public void markClosing() {
+        closing = true;
+    }
+
+    // ------------------------------------------------------------------ commands
+
+    public void touch(long nowMillis) {
+        lastInteractionMillis = nowMillis;
+    }
+
+    /** Does not store an unchanged name again, which saves the GC write barrier. */
+    public void noteCommand(String fullName) {
+        if (!fullName.equals(lastCommand)) {
+            lastCommand = fullName;
+        }
+    }
+
+    public void select(int number) {
+        database = number;
+    }
+
+    public void routeTo(int hashSlot) {
+        slot = hashSlot;
+    }
+
+    public void postpone() {
+        postponed = true;
+    }
+
+    public void endPostponement() {
+        postponed = false;
+    }
+
+    public void block(Wait wait) {
+        waiting = wait;
+    }
+
+    public void unblock() {
+        waiting = null;
+    }
+
+    public void beginTransaction() {
+        transaction = new Transaction();
+    }
+
+    public void endTransaction() {
+        transaction = null;
+    }
+
+    /** Returns the watch list, which the first call creates. */
+    public WatchList beginWatching() {
+        if (watched == null) {
+            watched = new WatchList();
+        }
+        return watched;
+    }
+
+    public void endWatching() {
+        watched = null;
+    }
+
+    /** Replaces the CLIENT TRACKING settings. Null turns tracking off. */
+    public void track(@Nullable TrackingMode mode) {
+        tracking = mode;
+    }
+
+    /** Returns false if the client was already subscribed. */
+    public boolean subscribe(Subscriptions.Kind type, ByteKey name) {
+        if (subscriptions == null) {
+            subscriptions = new Subscriptions();
+        }
+        return subscriptions.add(type, name);
+    }
+
+    /** Returns false if the client was not subscribed. */
+    public boolean unsubscribe(Subscriptions.Kind type, ByteKey name) {
+        if (subscriptions == null || !subscriptions.remove(type, name)) {
+            return false;
+        }
+        if (subscriptions.heldBytes() == 0) {
+            subscriptions = null;
+        }
+        return true;
+    }
+
+    // ------------------------------------------------------------------ reply gate
+
+    public void commandEndedAt(long offset) {
+        writeOffset = offset;
+    }
+
+    public void mayHaveWritten(long sequence, boolean isWrite) {
+        changedSequence = sequence;
+        if (isWrite) {
+            traffic.wrote();
+        }
+    }
+
+    /** Makes the buffered output wait for a round, unless it already waits for a later one. */
+    public void awaitRound(long round) {
+        commitRound = Math.max(commitRound, round);
+    }
+
+    public void forgetRound() {
+        commitRound = 0;
+    }
+
+    public void holdOutput() {
+        outputHolds++;
+    }
+
+    public void releaseOutput() {
+        outputHolds--;
     }
 }

@@ -3,10 +3,53 @@ package dev.vedette.store.state.session;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** One client's subscriptions. Written only by {@code PubSub}. */
+/** One client's subscriptions. */
 public final class Subscriptions {
-    public final Set<ByteKey> channels = new LinkedHashSet<>();
-    public final Set<ByteKey> patterns = new LinkedHashSet<>();
-    public final Set<ByteKey> shardChannels = new LinkedHashSet<>();
-    public long heldBytes;
+
+    /** The three kinds of subscription. */
+    public enum Kind {
+        CHANNEL("subscribe", "unsubscribe"),
+        PATTERN("psubscribe", "punsubscribe"),
+        SHARD("ssubscribe", "sunsubscribe");
+
+        public final String on;
+        public final String off;
+
+        Kind(String on, String off) {
+            this.on = on;
+            this.off = off;
+        }
+    }
+
+    /** Approximate bookkeeping overhead per subscription, excluding the channel name. */
+    private static final int SUBSCRIPTION_BYTES = 250;
+
+    private final Set<ByteKey> channels = new LinkedHashSet<>();
+    private final Set<ByteKey> patterns = new LinkedHashSet<>();
+    private final Set<ByteKey> shardChannels = new LinkedHashSet<>();
+    private long heldBytes;
+
+    Set<ByteKey> of(Kind kind) {
+        return switch (kind) {
+            case CHANNEL -> channels;
+            case PATTERN -> patterns;
+            case SHARD -> shardChannels;
+        };
+    }
+
+    boolean add(Kind kind, ByteKey name) {
+        boolean added = of(kind).add(name);
+        heldBytes += added ? SUBSCRIPTION_BYTES + name.heldBytes() : 0;
+        return added;
+    }
+
+    boolean remove(Kind kind, ByteKey name) {
+        boolean removed = of(kind).remove(name);
+        heldBytes -= removed ? SUBSCRIPTION_BYTES + name.heldBytes() : 0;
+        return removed;
+    }
+
+    long heldBytes() {
+        return heldBytes;
+    }
 }

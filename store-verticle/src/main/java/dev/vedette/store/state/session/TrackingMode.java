@@ -4,24 +4,44 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A client's CLIENT TRACKING settings. The fields are unsynchronized and owned by the event loop. */
+/** A client's CLIENT TRACKING settings. Owned by the event loop. */
 public final class TrackingMode {
     /** BCAST: send invalidations for all keys that match a prefix, whether or not the client has read them. */
-    public boolean broadcast;
+    public final boolean broadcast;
     /** OPTIN: track keys only after CLIENT CACHING YES. */
-    public boolean optIn;
+    public final boolean optIn;
     /** OPTOUT: do not track keys after CLIENT CACHING NO. */
-    public boolean optOut;
+    public final boolean optOut;
     /** NOLOOP: send no invalidations for the client's own writes. */
-    public boolean noLoop;
+    public final boolean noLoop;
     /** REDIRECT: the ID of the client that receives the invalidations instead, or 0. */
-    public long redirect;
-    /** Whether CLIENT CACHING applies to the next command or transaction. */
-    public boolean caching;
-    /** Whether the REDIRECT target has disconnected. */
-    public boolean redirectBroken;
+    public final long redirect;
+
+    private boolean caching;
+    private boolean redirectBroken;
     /** The BCAST key prefixes, in byte order. */
     public final Set<ByteKey> prefixes = new TreeSet<>((a, b) -> Arrays.compareUnsigned(a.bytes(), b.bytes()));
+
+    /** @param options the names of the options without a value, in lower case */
+    public TrackingMode(Set<String> options, long redirect) {
+        broadcast = options.contains("bcast");
+        optIn = options.contains("optin");
+        optOut = options.contains("optout");
+        noLoop = options.contains("noloop");
+        this.redirect = redirect;
+    }
+
+    public void beginCaching() {
+        caching = true;
+    }
+
+    public void endCaching() {
+        caching = false;
+    }
+
+    public void breakRedirect() {
+        redirectBroken = true;
+    }
 
     /** Returns the heap bytes used by the prefixes. */
     public long heldBytes() {
@@ -30,5 +50,15 @@ public final class TrackingMode {
             bytes += prefix.heldBytes();
         }
         return bytes;
+    }
+
+    /** Whether CLIENT CACHING applies to the next command or transaction. */
+    public boolean isCaching() {
+        return caching;
+    }
+
+    /** Whether the REDIRECT target has disconnected. */
+    public boolean isRedirectBroken() {
+        return redirectBroken;
     }
 }

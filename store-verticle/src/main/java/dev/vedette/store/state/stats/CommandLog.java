@@ -68,7 +68,7 @@ public final class CommandLog {
                 value,
                 shortened(args, isSecret),
                 session.connection().remoteAddress(),
-                session.options.name));
+                session.options.name()));
         long lengthMax = config.getLong(lengthDirective);
         while (entries.size() > lengthMax) {
             entries.removeLast();

@@ -136,7 +136,7 @@ public final class HashValue extends PackableValue {
             copy.count = count;
         } else {
             PackedTable own = t.copy();
-            own.times = expiring;
+            own.attachTimes(expiring);
             copy.table = own;
         }
         return copy;
@@ -259,7 +259,7 @@ public final class HashValue extends PackableValue {
 
     private @Nullable FieldTimes times() {
         PackedTable t = table;
-        return t == null ? null : (FieldTimes) t.times;
+        return t == null ? null : (FieldTimes) t.times();
     }
 
     /** Returns the field's expiry time in Unix milliseconds, or -1. */
@@ -278,10 +278,10 @@ public final class HashValue extends PackableValue {
             return;
         }
         PackedTable t = table == null ? useTable() : table;
-        FieldTimes expiring = (FieldTimes) t.times;
+        FieldTimes expiring = (FieldTimes) t.times();
         if (expiring == null) {
             expiring = new FieldTimes(length);
-            t.times = expiring;
+            t.attachTimes(expiring);
         }
         expiring.set(field, offset, length, expireAtMillis);
     }

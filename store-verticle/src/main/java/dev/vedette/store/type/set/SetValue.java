@@ -219,11 +219,11 @@ public final class SetValue extends PackableValue {
             if (walk == null || !walk.next()) {
                 return false;
             }
-            length = walk.bucket.keyLength(walk.index);
+            length = walk.keyLength();
             if (length > array.length) {
                 array = new byte[Math.max(length, Bucket.INLINE_BYTES_MAX)];
             }
-            System.arraycopy(walk.bucket.array(walk.index), walk.bucket.keyOffset(walk.index), array, 0, length);
+            walk.copyKey(array);
             return true;
         }
 

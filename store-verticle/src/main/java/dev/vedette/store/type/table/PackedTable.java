@@ -45,8 +45,7 @@ public final class PackedTable {
         long memoryBytes();
     }
 
-    /** The field TTLs, or null if none was ever set. The owning hash maintains and copies them. */
-    public @Nullable Expiries times;
+    private @Nullable Expiries times;
 
     /**
      * Identifies the buckets that this table may modify. Replacing the token makes all existing buckets copy-on-write.
@@ -80,6 +79,15 @@ public final class PackedTable {
     public PackedTable copy() {
         token = new Object();
         return new PackedTable(this);
+    }
+
+    public void attachTimes(@Nullable Expiries fieldTimes) {
+        times = fieldTimes;
+    }
+
+    /** The field TTLs, or null if none was ever set. The owning hash maintains and copies them. */
+    public @Nullable Expiries times() {
+        return times;
     }
 
     // ------------------------------------------------------------------ cell storage
@@ -146,8 +154,17 @@ public final class PackedTable {
     /** Iterates over the entries in no particular order. Any write to the table invalidates it. */
     public final class Cursor {
         private int position;
-        public Bucket bucket = directory[0];
-        public int index = -1;
+        private Bucket bucket = directory[0];
+        private int index = -1;
+
+        public int keyLength() {
+            return bucket.keyLength(index);
+        }
+
+        /** Copies the current key to the start of the array. */
+        public void copyKey(byte[] target) {
+            System.arraycopy(bucket.array(index), bucket.keyOffset(index), target, 0, keyLength());
+        }
 
         /** Advances to the next entry. Returns false at the end. */
         public boolean next() {

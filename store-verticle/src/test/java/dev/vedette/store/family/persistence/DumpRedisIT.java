@@ -226,7 +226,7 @@ class DumpRedisIT {
         assertEquals(expected, seen(server));
         Files.delete(theirs.resolve("dump.rdb"));
         ask(server, "BGSAVE");
-        memory.await(() -> !memory.store.dataset.persistence.bgsaveInProgress);
+        memory.await(() -> !memory.store.dataset.persistence.bgsave.isRunning());
         Files.copy(theirs.resolve("dump.rdb"), ours.resolve("dump.rdb"));
         try (RealRedis redis = RealRedis.start(ours);
                 Socket socket = redis.connect()) {

@@ -47,7 +47,7 @@ class ShutdownTest {
         told.client().command("SHUTDOWN", "NOSAVE", "NOW");
         assertTrue(told.hasEnded());
         MemoryServer loading = new MemoryServer("dir " + folder, "save 60 1");
-        loading.store.dataset.persistence.loading = true;
+        loading.store.dataset.persistence.load.announce(0);
         loading.store.shutdown.begin(Set.of(Shutdown.Option.SAVE));
         assertTrue(loading.hasEnded());
         assertFalse(Files.exists(folder.resolve("dump.rdb")));

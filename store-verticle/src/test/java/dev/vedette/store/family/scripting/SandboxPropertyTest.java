@@ -248,7 +248,7 @@ class SandboxPropertyTest {
         assertTrue(reply.endsWith("\r\n"), context);
         assertFalse(
                 reply.contains("internal error") || reply.contains("Error compiling"), () -> context + ": " + reply);
-        assertFalse(client.session().closing, context);
+        assertFalse(client.session().isClosing(), context);
         assertEquals(
                 "1",
                 Objects.requireNonNull(client.command("EVAL", "return 1", "0")).text(),

@@ -238,7 +238,7 @@ class ScriptLimitsTest {
         Reply end = Objects.requireNonNull(debugger.command("EVAL", script, "0"));
         assertEquals("<endsession>", end.elements().getLast().text());
         assertTrue(Objects.requireNonNull(debugger.next()).isError());
-        assertTrue(debugger.session().closing);
+        assertTrue(debugger.session().isClosing());
         assertEquals(
                 "100", Objects.requireNonNull(client.command("GET", "account")).text());
         client.command("SCRIPT", "DEBUG", "YES");

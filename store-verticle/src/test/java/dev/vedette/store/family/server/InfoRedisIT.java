@@ -60,7 +60,7 @@ class InfoRedisIT {
     @Test
     void hasTheSameFieldsOnAReplicaWithoutItsMaster() throws Exception {
         MemoryServer ours = new MemoryServer();
-        ours.store.dataset.replication.follow("127.0.0.1", 1);
+        ours.store.dataset.replication.follow("127.0.0.1", 1, 0);
         try (RealRedis redis = RealRedis.start(folder, "--replicaof", "127.0.0.1", "1")) {
             assertEquals(
                     fields(redis.command("INFO", "replication"), Set.of()),

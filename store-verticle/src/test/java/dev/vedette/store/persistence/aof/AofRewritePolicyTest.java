@@ -20,22 +20,21 @@ class AofRewritePolicyTest {
     private final AppendOnlyState figures = new AppendOnlyState();
 
     private AofRewritePolicy growth(String... configuration) throws Exception {
-        figures.rewrittenBytes = 1000;
         return new AofRewritePolicy(figures, ServerConfig.of(folder, configuration), System.getLogger("test"));
     }
 
     @Test
     void aFileIsRewrittenOnceItHasGrownBySoMuch() throws Exception {
         AofRewritePolicy growth = growth("auto-aof-rewrite-min-size 100", "auto-aof-rewrite-percentage 50");
-        figures.currentBytes = 1499;
+        figures.opened(1000, 1499);
         assertFalse(growth.isDue(0));
-        figures.currentBytes = 1500;
+        figures.opened(1000, 1500);
         assertTrue(growth.isDue(0));
     }
 
     @Test
     void aSmallFileAndAPercentageOfZeroAskForNothing() throws Exception {
-        figures.currentBytes = 1_000_000;
+        figures.opened(1000, 1_000_000);
         assertFalse(growth().isDue(0));
         assertFalse(growth("auto-aof-rewrite-min-size 100", "auto-aof-rewrite-percentage 0")
                 .isDue(0));
@@ -44,8 +43,10 @@ class AofRewritePolicyTest {
     @Test
     void afterThreeFailuresEachFurtherAttemptWaitsTwiceAsLong() throws Exception {
         AofRewritePolicy growth = growth("auto-aof-rewrite-min-size 100");
-        figures.currentBytes = 1_000_000;
-        figures.consecutiveFailures = 3;
+        figures.opened(1000, 1_000_000);
+        for (int i = 0; i < 3; i++) {
+            figures.rewriteFailed();
+        }
         long now = MINUTE_MILLIS;
         for (int minutes : new int[] {1, 2, 4, 8, 16, 32, 60, 60}) {
             long began = now;
@@ -54,7 +55,7 @@ class AofRewritePolicyTest {
             }
             assertEquals(minutes, (now - began) / MINUTE_MILLIS);
         }
-        figures.consecutiveFailures = 0;
+        figures.forgetFailures();
         assertTrue(growth.isDue(now));
     }
 }

@@ -55,7 +55,7 @@ class ReceivedDumpTest {
         received.inForce();
         Eventually.equal("the dump", "new", this::dumped);
         assertFalse(Files.exists(arrived));
-        assertEquals(0, state.dirty);
+        assertEquals(0, state.dirty());
     }
 
     @Test
@@ -96,7 +96,7 @@ class ReceivedDumpTest {
         Files.delete(dump);
         Files.createDirectories(dump.resolve("inside"));
         saving.received(arrived).inForce();
-        test.until(() -> state.dirty == 1);
+        test.until(() -> state.dirty() == 1);
         awaitTemporaryFileDeleted();
         assertTrue(test.logged("Failed trying to rename the temp DB into dump.rdb"));
     }

@@ -43,14 +43,14 @@ class SavingTest {
     private void start(String... lines) throws Exception {
         config = ServerConfig.parse(null, String.join("\n", lines) + "\nenable-protected-configs yes", folder, false);
         keyspace = Keyspace.of(16);
-        state.lastSaveMillis = test.nowMillis;
+        state.saved(0, test.nowMillis);
         saving = new Saving(keyspace, config, state, test.environment, () -> null);
         set(1);
     }
 
     private void set(long value) {
         keyspace.database(0).setInteger(new byte[] {'k'}, 0, 1, value, -1);
-        state.dirty++;
+        state.countChanges(1);
     }
 
     private void set(String directive, String value) {
@@ -68,11 +68,11 @@ class SavingTest {
         assertTrue(saving.save());
         set("dbfilename", "other.rdb");
         assertTrue(saving.saveInBackground());
-        assertTrue(state.bgsaveInProgress);
-        assertEquals(1, state.saveKeysTotal);
+        assertTrue(state.bgsave.isRunning());
+        assertEquals(1, state.snapshot().keys());
         test.until(() -> !saving.isRunning());
         assertEquals(List.of("dump.rdb", "other.rdb"), files());
-        assertFalse(state.bgsaveInProgress);
+        assertFalse(state.bgsave.isRunning());
         assertTrue(test.logged("INFO DB saved on disk"));
         assertTrue(test.logged("INFO Background saving started by pid 4711"));
         assertTrue(test.logged("INFO Background saving terminated with success"));
@@ -85,9 +85,9 @@ class SavingTest {
         set(3);
         test.nowMillis += 5_000;
         test.until(() -> !saving.isRunning());
-        assertEquals(1, state.dirty);
-        assertEquals(test.nowMillis, state.lastSaveMillis);
-        assertEquals(5, state.lastBgsaveSeconds);
+        assertEquals(1, state.dirty());
+        assertEquals(test.nowMillis, state.lastSaveMillis());
+        assertEquals(5, state.bgsave.lastSeconds());
     }
 
     @Test
@@ -113,13 +113,13 @@ class SavingTest {
     @Test
     void aScheduledSaveBeginsWhenNoneIsGoingOn() {
         saving.saveInBackground();
-        saving.schedule();
+        state.bgsave.schedule();
         saving.tick();
-        assertTrue(state.bgsaveScheduled);
+        assertTrue(state.bgsave.isScheduled());
         test.until(() -> !saving.isRunning());
         saving.tick();
         assertTrue(saving.isRunning());
-        assertFalse(state.bgsaveScheduled);
+        assertFalse(state.bgsave.isScheduled());
     }
 
     @Test
@@ -133,8 +133,8 @@ class SavingTest {
         Files.delete(gone);
         saving.saveInBackground();
         test.until(() -> !saving.isRunning());
-        assertTrue(state.lastBgsaveFailed);
-        assertTrue(state.isSavingBroken());
+        assertTrue(state.bgsave.hasFailed());
+        assertTrue(state.isSavingBroken(config));
         assertTrue(test.logged("WARNING Failed opening the temp RDB file temp-4711"), test.lines::toString);
         assertTrue(test.logged("for saving: No such file or directory"));
         assertTrue(test.logged("WARNING Background saving error"));
@@ -149,8 +149,8 @@ class SavingTest {
         set("dir", folder.toString());
         assertArrayEquals(before, Files.readAllBytes(folder.resolve("dump.rdb")));
         assertTrue(saving.save());
-        assertFalse(state.isSavingBroken());
-        assertEquals(0, state.dirty);
+        assertFalse(state.isSavingBroken(config));
+        assertEquals(0, state.dirty());
     }
 
     @Test
@@ -166,10 +166,10 @@ class SavingTest {
 
     @Test
     void isBrokenOnlyWithSavePoints() throws Exception {
-        state.lastBgsaveFailed = true;
-        assertTrue(state.isSavingBroken());
+        state.bgsave.recordOutcome(false);
+        assertTrue(state.isSavingBroken(config));
         set("save", "");
-        assertFalse(state.isSavingBroken());
+        assertFalse(state.isSavingBroken(config));
     }
 
     @Test
@@ -180,7 +180,7 @@ class SavingTest {
         saving.afterFlushAll();
         test.until(() -> !saving.isRunning());
         assertEquals(List.of("dump.rdb"), files());
-        assertFalse(state.lastBgsaveFailed);
+        assertFalse(state.bgsave.hasFailed());
         assertTrue(Files.size(folder.resolve("dump.rdb")) < 110);
     }
 }

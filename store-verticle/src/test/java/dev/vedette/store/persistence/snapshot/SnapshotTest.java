@@ -177,7 +177,7 @@ class SnapshotTest {
         try (Stream<Path> files = Files.list(folder)) {
             assertEquals(List.of(), files.toList());
         }
-        assertFalse(state.lastBgsaveFailed);
+        assertFalse(state.bgsave.hasFailed());
     }
 
     @Test
@@ -190,7 +190,7 @@ class SnapshotTest {
         snapshots.cancel(new SnapshotCancel(1));
         test.until(() -> !saving.isRunning());
         assertEquals(Map.of("0:a", "STRING -1 1"), Contents.of(loadFile().keyspace()));
-        assertEquals(1, state.saves, "the one that had not begun never does");
+        assertEquals(1, state.bgsave.runs(), "the one that had not begun never does");
         assertTrue(sent.stream().noneMatch(record -> record instanceof SnapshotDone));
     }
 
@@ -247,11 +247,11 @@ class SnapshotTest {
         assertEquals(left, keyspace.copyOnWriteBytes());
         snapshots.credit(new SnapshotCredit(1, 1_000_000));
         done(1);
-        assertEquals(left, state.lastLeftBytes);
+        assertEquals(left, state.lastLeftBytes());
         request(2, SnapshotTarget.STREAM, 1_000_000);
         assertEquals(0, keyspace.copyOnWriteBytes());
         done(2);
-        assertEquals(0, state.lastLeftBytes);
+        assertEquals(0, state.lastLeftBytes());
     }
 
     /** Incompressible and larger than the writer's buffer, so a snapshot cannot finish without flow-control credit. */
@@ -273,7 +273,7 @@ class SnapshotTest {
         done(7);
         LoadedDump loaded = loadFile();
         assertEquals(Map.of("0:a", "STRING -1 2"), Contents.of(loaded.keyspace()));
-        assertEquals(2, state.saves);
+        assertEquals(2, state.bgsave.runs());
     }
 
     private LoadedDump loadFile() {

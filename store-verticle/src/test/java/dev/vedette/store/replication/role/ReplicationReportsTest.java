@@ -80,7 +80,7 @@ class ReplicationReportsTest {
     @Test
     void whileDataIsLoadedAsideAllIsServedButWhatWouldDisturbTheLoad() {
         client.command("SET", "k", "v");
-        server.store.dataset.persistence.asyncLoading = true;
+        server.store.dataset.persistence.load.begin(0, 0, true, true);
         assertEquals(Reply.Bulk.of("v"), client.command("GET", "k"));
         assertEquals(LOADING, client.command("REPLICAOF", "NO", "ONE"));
         assertEquals(LOADING, client.command("CONFIG", "SET", "repl-diskless-load", "swapdb"));
@@ -90,7 +90,7 @@ class ReplicationReportsTest {
         assertTrue(String.valueOf(client.command("EXEC")).contains("EXECABORT"));
         assertEquals("0", info("persistence", "loading"));
         assertEquals("1", info("persistence", "async_loading"));
-        server.store.dataset.persistence.asyncLoading = false;
+        server.store.dataset.persistence.load.end();
         assertEquals(new Reply.Simple("OK"), client.command("REPLICAOF", "NO", "ONE"));
     }
 }

@@ -223,7 +223,7 @@ class StrandedClientsTest {
         MemoryClient blocked = client("BRPOP q 0");
         server.advance(HOUR);
         hello(1, OLD);
-        server.store.dataset.control.refusal = "NOREPLICAS test";
+        server.store.dataset.control.refuse("NOREPLICAS test", false);
         server.advance(StrandedClients.ISOLATION_CHECK_MILLIS);
         assertFalse(blocked.isClosed());
         server.advance(3 * StrandedClients.ISOLATION_CHECK_MILLIS);

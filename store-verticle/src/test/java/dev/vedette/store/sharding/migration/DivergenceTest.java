@@ -271,9 +271,9 @@ class DivergenceTest {
 
         private void single(Command command) {
             List<String> words = generator.next(command);
-            long changes = master.store.dataset.persistence.dirty;
+            long changes = master.store.dataset.persistence.dirty();
             send(words);
-            if (master.store.dataset.persistence.dirty != changes) {
+            if (master.store.dataset.persistence.dirty() != changes) {
                 effective.merge(command.fullName(), 1, Integer::sum);
                 // A migration forwards only the commands whose keys it can locate.
                 assertNotNull(KeyPositions.of(command, Args.of(ByteText.bytes(words))), "the keys are not found");

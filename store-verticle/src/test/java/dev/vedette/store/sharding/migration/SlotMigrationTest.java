@@ -132,7 +132,7 @@ class SlotMigrationTest {
     @Test
     void changesReachTheTargetWhenTheSourceHasNeitherReplicaNorAof() {
         source.store.dataset.changes.close();
-        source.store.dataset.replication.streamKept = false;
+        source.store.dataset.replication.dropStream();
         shards.beginUntil("SETTLE", "catching-up");
         long offset = source.store.dataset.changes.offset();
         write("SET k late");

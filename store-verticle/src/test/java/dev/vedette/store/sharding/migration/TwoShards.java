@@ -174,7 +174,7 @@ final class TwoShards {
 
     static MemoryClient client(MemoryServer server) {
         MemoryClient client = server.client();
-        client.session().authenticated = true;
+        client.session().trust();
         return client;
     }
 

@@ -31,7 +31,7 @@ class CommitRoundsTest {
         rounds.onOpened(() -> scheduled[0]++);
         Session client = new Session(1, UNUSED, 0);
         rounds.await(client);
-        assertEquals(0, client.commitRound);
+        assertEquals(0, client.commitRound());
 
         rounds.enable();
         rounds.await(client);
@@ -41,7 +41,7 @@ class CommitRoundsTest {
         rounds.close(100, 100 + GETACK_BYTES, 0);
         assertFalse(rounds.commit(100));
         assertTrue(rounds.commit(100 + GETACK_BYTES));
-        assertEquals(Verdict.PASS, rounds.check(client.commitRound));
+        assertEquals(Verdict.PASS, rounds.check(client.commitRound()));
     }
 
     /** Epochs reuse offsets, as the histories of different masters do. */
@@ -69,15 +69,15 @@ class CommitRoundsTest {
                     offset += 1 + random.nextInt(50);
                     written = offset;
                     rounds.await(client);
-                    held.add(new Output(client.commitRound, epoch, written));
+                    held.add(new Output(client.commitRound(), epoch, written));
                 }
                 case 1 -> {
                     rounds.await(client);
-                    held.add(new Output(client.commitRound, epoch, offset + 1));
+                    held.add(new Output(client.commitRound(), epoch, offset + 1));
                 }
                 case 2 -> {
                     rounds.awaitChanges(client, offset);
-                    held.add(new Output(client.commitRound, epoch, written));
+                    held.add(new Output(client.commitRound(), epoch, written));
                 }
                 case 3 -> {
                     if (rounds.isCloseDue()) {

@@ -115,16 +115,12 @@ class ClientMemoryTest {
         client.command(keep.toArray(new String[0]));
         client.all();
         Session session = client.session();
-        long held = (session.watched == null ? 0 : session.watched.heldBytes)
-                + (session.subscriptions == null ? 0 : session.subscriptions.heldBytes);
-        long tracked = client.session().tracking == null
-                ? 0
-                : client.session().tracking.heldBytes();
-        assertTrue(held + tracked > NAME.length(), () -> keep.getFirst() + " holds " + held);
+        long held = session.heldBytes();
+        assertTrue(held > NAME.length(), () -> keep.getFirst() + " holds " + held);
         assertTrue(ClientBytes.of(client.session()) > NAME.length());
         client.command(forget.toArray(new String[0]));
-        assertNull(client.session().watched);
-        assertNull(client.session().subscriptions);
+        assertNull(client.session().watched());
+        assertFalse(client.session().isSubscribed());
     }
 
     @Test

@@ -240,8 +240,8 @@ class EvictionTest {
         assertTrue(server.store.memory.usage.usedBytes() - before < 2000);
         limitTo("noeviction", 10_000);
         long backlog = server.store.instance.config.getLong("repl-backlog-size");
-        server.store.dataset.replication.backlog =
-                new BacklogState(true, 1, backlog + 5_000_000, 1_000_000, Long.MAX_VALUE, 1);
+        server.store.dataset.replication.backlogReported(
+                new BacklogState(true, 1, backlog + 5_000_000, 1_000_000, Long.MAX_VALUE, 1));
         client.command("CONFIG", "SET", "maxmemory", "" + (server.store.instance.settings().maxMemoryBytes + backlog));
         assertEquals(OK, client.command("SET", "a", "b"));
         assertEquals(5_000_000, server.store.memory.usage.notCountedBytes());
