@@ -59,6 +59,11 @@ public final class VertxInternals {
         return ((ContextInternal) context).nettyEventLoop();
     }
 
+    /** Returns a context on an event loop, even if the caller is a worker, whose own context it is about to block. */
+    public static Context eventLoopContext(Vertx vertx) {
+        return ((VertxInternal) vertx).createEventLoopContext();
+    }
+
     /** Runs a handler immediately, with the given context as the current one. Call it on the context's event loop. */
     public static <T> void dispatch(Context context, T event, Handler<T> handler) {
         ((ContextInternal) context).dispatch(event, handler);

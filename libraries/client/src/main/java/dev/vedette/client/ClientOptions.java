@@ -1,0 +1,48 @@
+package dev.vedette.client;
+
+import dev.vedette.wire.tls.Encryption;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a {@link Client}.
+ *
+ * @param connectMillis the timeout of each TCP connection attempt
+ * @param sourceAddress the local IP address, or null to let the OS choose
+ * @param keepAlive whether to enable TCP keepalive
+ * @param encryption returns the TLS setup of each new connection, or null for plain text
+ * @param reconnects whether the caller retries failed connections, which allows {@link Encryption#secureWithRetries}
+ */
+public record ClientOptions(
+        int connectMillis,
+        @Nullable String sourceAddress,
+        boolean keepAlive,
+        Supplier<@Nullable Encryption> encryption,
+        boolean reconnects,
+        ReplyLimits limits) {
+
+    /** Returns the settings for plain TCP with the default limits. */
+    public static ClientOptions connectingWithin(int millis) {
+        return new ClientOptions(millis, null, false, () -> null, false, ReplyLimits.DEFAULT);
+    }
+
+    public ClientOptions withSourceAddress(@Nullable String sourceAddress) {
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
+    }
+
+    public ClientOptions withKeepAlive() {
+        return new ClientOptions(connectMillis, sourceAddress, true, encryption, reconnects, limits);
+    }
+
+    public ClientOptions withEncryption(Supplier<@Nullable Encryption> encryption) {
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
+    }
+
+    public ClientOptions withReconnects() {
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, true, limits);
+    }
+
+    public ClientOptions withLimits(ReplyLimits limits) {
+        return new ClientOptions(connectMillis, sourceAddress, keepAlive, encryption, reconnects, limits);
+    }
+}
