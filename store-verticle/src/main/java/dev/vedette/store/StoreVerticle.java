@@ -5,6 +5,7 @@ import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.bus.local.ToStore;
 import dev.vedette.commands.Args;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.NodeFacts;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.store.config.FatalConfigException;
@@ -38,7 +39,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
-import io.vertx.core.internal.ContextInternal;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -138,7 +138,7 @@ public final class StoreVerticle extends VerticleBase {
                 this::later);
         clients = serving;
         Housekeeping housekeeping = new Housekeeping(made, garbage);
-        made.scripting.connect(this::later, NestedIteration.of(((ContextInternal) context).nettyEventLoop()));
+        made.scripting.connect(this::later, NestedIteration.of(VertxInternals.eventLoop(context)));
         // Addresses are bound one by one, so clients can connect before the load starts.
         made.loader.announce();
         return serving.listen().onSuccess(listening -> {
@@ -167,7 +167,7 @@ public final class StoreVerticle extends VerticleBase {
     private final class Environment implements ServerEnvironment {
 
         private final String replication = node.replication();
-        private final BatchScheduler batches = new BatchScheduler((ContextInternal) context);
+        private final BatchScheduler batches = new BatchScheduler(context);
 
         @Override
         public String locale() {

@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.bus.local.ReplicaSocket;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.feed.ParsedRead;
 import dev.vedette.store.state.session.Session;
@@ -15,7 +16,6 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -275,7 +275,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
             return;
         }
         inactive = true;
-        ChannelHandlerContext vertx = ((NetSocketInternal) socket).channelHandlerContext();
+        ChannelHandlerContext vertx = VertxInternals.handlerContext(socket);
         try {
             ((ChannelInboundHandler) vertx.handler()).channelInactive(vertx);
         } catch (Exception bug) {

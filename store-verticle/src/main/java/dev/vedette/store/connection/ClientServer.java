@@ -15,7 +15,6 @@ import dev.vedette.store.state.stats.ServerStats;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -72,8 +71,7 @@ public final class ClientServer {
         this.registry = registry;
         this.endpoints = endpoints;
         endpoints.encryption = encryption::ifEnabled;
-        IoThreads ioThreads =
-                new IoThreads((ContextInternal) vertx.getOrCreateContext(), instance, dataset, stats, commands);
+        IoThreads ioThreads = new IoThreads(vertx.getOrCreateContext(), instance, dataset, stats, commands);
         Clients all =
                 new Clients(instance, dataset, registry, memory, stats, commands, dispatcher, users, ioThreads, loop);
         this.clients = all;

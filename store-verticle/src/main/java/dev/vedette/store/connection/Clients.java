@@ -4,6 +4,7 @@ import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.net.AcceptPause;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Dispatcher;
 import dev.vedette.store.command.feed.Lookahead;
@@ -19,7 +20,6 @@ import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.tls.Encryption;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.NotSslRecordException;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.lang.System.Logger.Level;
@@ -176,13 +176,12 @@ final class Clients {
             socket.close();
             return;
         }
-        NetSocketInternal internal = (NetSocketInternal) socket;
         String remote = unixSocket
                 ? instance.config.getString("unixsocket") + ":0"
                 : ClientLine.address(socket.remoteAddress());
         String local =
                 unixSocket ? instance.config.getString("unixsocket") + ":0" : ClientLine.address(socket.localAddress());
-        Channel channel = internal.channelHandlerContext().channel();
+        Channel channel = VertxInternals.channel(socket);
         ClientLimit.counted(registry.count());
         byte[] refusal = refusal(socket, unixSocket);
         if (refusal.length > 0) {

@@ -1,6 +1,7 @@
 package dev.vedette.store.connection;
 
 import dev.vedette.commands.CommandTable;
+import dev.vedette.net.VertxInternals;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.platform.thread.Doorbell;
 import dev.vedette.store.platform.thread.Scheduling;
@@ -10,10 +11,9 @@ import dev.vedette.store.state.stats.ServerStats;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.spi.transport.Transport;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,12 +35,11 @@ final class IoThreads {
     private static final int RECALLS_MAX = 64;
 
     /** Vert.x's value for its own loops. */
-    private static final int IO_RATIO = 50;
-
     private static final long CLOSE_POLL_MILLIS = 5;
+
     private static final int CLOSE_POLLS_MAX = 200;
 
-    private final ContextInternal context;
+    private final Context context;
     private final EventLoop storeLoop;
     private final Instance instance;
     private final Dataset dataset;
@@ -55,14 +54,9 @@ final class IoThreads {
     private boolean publishScheduled;
     private boolean behindReplicas;
 
-    IoThreads(
-            ContextInternal context,
-            Instance instance,
-            Dataset dataset,
-            ServerStats stats,
-            CommandTable<Command> commands) {
+    IoThreads(Context context, Instance instance, Dataset dataset, ServerStats stats, CommandTable<Command> commands) {
         this.context = context;
-        this.storeLoop = context.nettyEventLoop();
+        this.storeLoop = VertxInternals.eventLoop(context);
         this.instance = instance;
         this.dataset = dataset;
         this.stats = stats;
@@ -108,13 +102,8 @@ final class IoThreads {
     private boolean start() {
         EventLoopGroup loops = null;
         try {
-            loops = context.owner()
-                    .transport()
-                    .eventLoopGroup(
-                            Transport.IO_EVENT_LOOP_GROUP,
-                            policy.loops(),
-                            new DefaultThreadFactory("vedette-io", true),
-                            IO_RATIO);
+            loops = VertxInternals.newEventLoops(
+                    context.owner(), policy.loops(), new DefaultThreadFactory("vedette-io", true));
             Doorbell bell = new Doorbell(storeLoop, this::hasReports, this::readReports);
             for (int i = 0; i < policy.loops(); i++) {
                 EventLoop loop = loops.next();
@@ -225,7 +214,7 @@ final class IoThreads {
         if (group == null) {
             return Future.succeededFuture();
         }
-        Promise<Void> stopped = context.promise();
+        Promise<Void> stopped = VertxInternals.promise(context);
         stopWhenEmpty(group, CLOSE_POLLS_MAX, stopped);
         return stopped.future();
     }
