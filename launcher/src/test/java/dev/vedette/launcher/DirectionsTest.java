@@ -34,6 +34,8 @@ class DirectionsTest {
     private static final String CONSOLE = "dev.vedette.console..";
     private static final String LIBRARIES =
             "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client]..";
+    private static final String EXTENSIONS = "dev.vedette.[json|probabilistic]..";
+    private static final String EXTENSION_INTERFACE = "dev.vedette.store.extension";
     private static final String LAUNCHER = "dev.vedette.launcher..";
     private static final String TOOLS = "dev.vedette.tools..";
     private static final String DECIDE = "dev.vedette.sentinel.decide..";
@@ -41,7 +43,8 @@ class DirectionsTest {
     /** The rules would pass vacuously for a module whose classes were not imported. */
     @ArchTest
     static void allModulesAreLookedAt(JavaClasses classes) {
-        for (String part : List.of(STORE, REPLICATION, SENTINEL, CONSOLE, LIBRARIES, TOOLS, LAUNCHER, DECIDE)) {
+        for (String part :
+                List.of(STORE, EXTENSIONS, REPLICATION, SENTINEL, CONSOLE, LIBRARIES, TOOLS, LAUNCHER, DECIDE)) {
             assertTrue(classes.that(resideInAPackage(part)).size() > 5, part);
         }
     }
@@ -73,6 +76,24 @@ class DirectionsTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage(LAUNCHER);
+
+    /** Of the keyspace, they may use only the classes that a value needs: no database and no entry. */
+    @ArchTest
+    static final ArchRule extensionsUseOnlyTheirInterface = noClasses()
+            .that()
+            .resideInAPackage(EXTENSIONS)
+            .should()
+            .dependOnClassesThat(
+                    resideInAnyPackage("dev.vedette..", "io.vertx..", "io.netty..")
+                            .and(not(resideInAnyPackage(
+                                    EXTENSIONS,
+                                    EXTENSION_INTERFACE,
+                                    "dev.vedette.[commands|syntax]",
+                                    "dev.vedette.wire.rdb")))
+                            .and(
+                                    not(
+                                            nameMatching(
+                                                    "dev\\.vedette\\.keyspace\\.(Value|ValueType|ValueDigest|OpaqueValue|NotifyClass|KeyHash|MurmurHash)"))));
 
     @ArchTest
     static final ArchRule toolsAreClients = noClasses()

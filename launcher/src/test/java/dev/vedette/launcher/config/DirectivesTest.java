@@ -76,8 +76,13 @@ class DirectivesTest {
     /** Returns the main sources in which the name of an implemented directive can occur. */
     private static String code() throws IOException {
         StringBuilder code = new StringBuilder();
-        for (String module :
-                List.of("store-verticle", "launcher", "libraries/tls", "libraries/acl", "libraries/config")) {
+        for (String module : List.of(
+                "store-verticle",
+                "extensions/probabilistic",
+                "launcher",
+                "libraries/tls",
+                "libraries/acl",
+                "libraries/config")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
                 for (Path file : files.filter(path -> path.toString().endsWith(".java"))
                         .filter(path -> !path.endsWith("MissingFeatures.java"))

@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class MissingFeaturesTest {
 
@@ -34,28 +32,8 @@ class MissingFeaturesTest {
     }
 
     @Test
-    void aModuleIsNamed() throws Exception {
-        assertEquals(List.of("Module /lib/bloom.so"), findings("loadmodule /lib/bloom.so"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "/usr/local/lib/redis/modules/rejson.so",
-                "librejson.so",
-                "./redisbloom.so",
-                "/usr/lib/valkey/libjson.so",
-                "libvalkey_bloom.so",
-                "redisbloom.Linux-x86_64.2.8.so",
-                "libjson.dylib"
-            })
-    void aBuiltInModuleGetsOnlyANotice(String path) throws Exception {
-        assertEquals(List.of(), findings("loadmodule " + path));
-        assertEquals(
-                List.of("Module " + path + " is not needed: its commands are built in"),
-                InstalledExtensions.notices(
-                        ServerConfig.of(folder, "loadmodule " + path, "loadmodule /json/redisearch.so")));
-        assertEquals(List.of("The arguments"), findings("loadmodule " + path + " INITIAL_SIZE 400"));
+    void aModuleWithoutAnExtensionIsNamed() throws Exception {
+        assertEquals(List.of("Module /lib/rejson.so"), findings("loadmodule /lib/rejson.so"));
     }
 
     @Test

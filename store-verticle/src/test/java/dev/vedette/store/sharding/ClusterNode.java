@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A started cluster-mode server in memory. The other nodes exist only in its map. */
-final class ClusterNode {
+public final class ClusterNode {
 
-    final MemoryServer server;
+    public final MemoryServer server;
 
-    ClusterNode(Path directory, String... configuration) {
+    public ClusterNode(Path directory, String... configuration) {
         server = new MemoryServer(Stream.concat(
                         Stream.of(
                                 "dir \"" + directory + "\"",
@@ -44,18 +44,18 @@ final class ClusterNode {
         return server.store.control.nodeId();
     }
 
-    String shardId() {
+    public String shardId() {
         return Objects.requireNonNull(map().shardOf(id())).id();
     }
 
     /** Adds a master whose node id and shard id are both {@code name}. */
-    void join(String name, int port, SlotSet slots) {
+    public void join(String name, int port, SlotSet slots) {
         commit(new MapChange.Join(
                 new Leader(name, "start", "copy"), new Endpoint("10.0.0.2", port, 0, port + 10_000, ""), name, slots));
     }
 
     /** Delivers the map that results from a change by another node. */
-    void commit(MapChange change) {
+    public void commit(MapChange change) {
         Outcome outcome = MapRules.apply(map(), change);
         assertNull(outcome.refusal());
         server.store.control.put(outcome.map(), error -> assertNull(error));
@@ -76,7 +76,7 @@ final class ClusterNode {
     }
 
     /** Runs a command to its end, committing any change that it needs, and returns the reply in short form. */
-    String run(MemoryClient client, String command) {
+    public String run(MemoryClient client, String command) {
         Reply reply = client.command(command.split(" "));
         if (reply != null) {
             return show(reply);
@@ -87,13 +87,13 @@ final class ClusterNode {
     }
 
     /** Waits for the state file's writer, which would otherwise race with the removal of the directory. */
-    void awaitSaved() {
+    public void awaitSaved() {
         boolean[] saved = {false};
         server.store.control.save(error -> saved[0] = true);
         server.await(() -> saved[0]);
     }
 
-    static String show(@Nullable Reply reply) {
+    public static String show(@Nullable Reply reply) {
         return switch (reply) {
             case null -> "(waits)";
             case Reply.Null none -> "nil";
@@ -103,5 +103,14 @@ final class ClusterNode {
                 array.values().stream().map(ClusterNode::show).collect(Collectors.joining(" ", "[", "]"));
             default -> String.valueOf(reply.text());
         };
+    }
+
+    /** Sends commands that are separated by semicolons, and returns the last reply. */
+    public static String send(MemoryClient sender, String commands) {
+        Reply reply = null;
+        for (String command : commands.split(";", -1)) {
+            reply = sender.command(command.split(" "));
+        }
+        return show(reply);
     }
 }

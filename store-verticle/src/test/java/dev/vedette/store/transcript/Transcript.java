@@ -6,13 +6,11 @@ import dev.vedette.syntax.Words;
 import dev.vedette.testkit.ReplyText;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -80,11 +78,9 @@ record Transcript(
         Optional<List<String>> changes();
     }
 
-    /** All transcripts of the module. */
-    static Stream<Path> all() throws IOException, URISyntaxException {
-        Path root = Path.of(Objects.requireNonNull(Transcript.class.getResource("/transcripts"))
-                .toURI());
-        try (Stream<Path> files = Files.walk(root)) {
+    /** Returns the current module's transcripts of one family, or all of them for the empty string. */
+    static Stream<Path> in(String family) throws IOException {
+        try (Stream<Path> files = Files.walk(SOURCES.resolve(family))) {
             return files.filter(file -> file.toString().endsWith(".txt")).sorted().toList().stream();
         }
     }
@@ -150,7 +146,7 @@ record Transcript(
     /** Plays the transcript and fails at the first mismatch, or records all replies. */
     void play(Stage stage) throws Exception {
         if (RECORDING) {
-            Files.write(SOURCES.resolve(name(file)), record(stage));
+            Files.write(file, record(stage));
             return;
         }
         for (Step step : steps) {

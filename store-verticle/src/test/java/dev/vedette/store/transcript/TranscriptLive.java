@@ -1,7 +1,6 @@
 package dev.vedette.store.transcript;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
@@ -17,16 +16,16 @@ class TranscriptLive {
     Path folder;
 
     @TestFactory
-    Stream<DynamicTest> redis8() throws IOException, URISyntaxException {
+    Stream<DynamicTest> redis8() throws IOException {
         return play("redis8");
     }
 
     @TestFactory
-    Stream<DynamicTest> valkey9() throws IOException, URISyntaxException {
+    Stream<DynamicTest> valkey9() throws IOException {
         return play("valkey9");
     }
 
-    private Stream<DynamicTest> play(String server) throws IOException, URISyntaxException {
+    private Stream<DynamicTest> play(String server) throws IOException {
         String variable = server.toUpperCase(Locale.ROOT);
         String program = Objects.requireNonNull(System.getenv(variable), variable + " must name the server program");
         return TranscriptRedisIT.play(

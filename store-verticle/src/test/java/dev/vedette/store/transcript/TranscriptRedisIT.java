@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,14 +33,13 @@ class TranscriptRedisIT {
     Path folder;
 
     @TestFactory
-    Stream<DynamicTest> transcripts() throws IOException, URISyntaxException {
+    Stream<DynamicTest> transcripts() throws IOException {
         return play("redis-server", folder, transcript -> transcript.servers().isEmpty());
     }
 
     /** Returns one test per selected transcript, which plays it to a fresh server started from the program. */
-    static Stream<DynamicTest> play(String program, Path folder, Predicate<Transcript> selected)
-            throws IOException, URISyntaxException {
-        return Transcript.all()
+    static Stream<DynamicTest> play(String program, Path folder, Predicate<Transcript> selected) throws IOException {
+        return Transcript.in("")
                 .map(file -> {
                     try {
                         return Transcript.read(file);

@@ -6,7 +6,6 @@ import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,11 +19,16 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** Plays every transcript to an in-memory store. */
-class TranscriptTest {
+public class TranscriptTest {
 
     @TestFactory
-    Stream<DynamicTest> transcripts() throws IOException, URISyntaxException {
-        return Transcript.all()
+    Stream<DynamicTest> transcripts() throws IOException {
+        return play("");
+    }
+
+    /** Returns one test per transcript of a family in the calling module. */
+    public static Stream<DynamicTest> play(String family) throws IOException {
+        return Transcript.in(family)
                 .map(file -> DynamicTest.dynamicTest(Transcript.name(file), () -> {
                     Transcript transcript = Transcript.read(file);
                     transcript.play(new InMemory(transcript));

@@ -3,9 +3,6 @@ package dev.vedette.probabilistic.sketch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.keyspace.MurmurHash;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -21,21 +18,6 @@ class SketchAccuracyTest {
 
     private String items(int from, int to) {
         return SketchServer.items(base + from, base + to);
-    }
-
-    /** The verification values are those of SMHasher, the test suite of the hash functions' author. */
-    @Test
-    void theHashesAreMurmurHash2() {
-        byte[] key = new byte[256];
-        ByteBuffer narrow = ByteBuffer.allocate(256 * 4).order(ByteOrder.LITTLE_ENDIAN);
-        ByteBuffer wide = ByteBuffer.allocate(256 * 8).order(ByteOrder.LITTLE_ENDIAN);
-        for (int i = 0; i < 256; i++) {
-            key[i] = (byte) i;
-            narrow.putInt(MurmurHash.hash32(key, 0, i, 256 - i));
-            wide.putLong(MurmurHash.hash64(key, 0, i, 256 - i));
-        }
-        assertEquals(0x27864C1E, MurmurHash.hash32(narrow.array(), 0, narrow.capacity(), 0));
-        assertEquals(0x1F0D3804, (int) MurmurHash.hash64(wide.array(), 0, wide.capacity(), 0));
     }
 
     @ParameterizedTest

@@ -46,32 +46,13 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Seeded property test: whatever clients write, a replica, the reloaded AOF and the target of a slot migration have the master's
  * data. {@code -Dvedette.divergence.commands} sets the length, and {@code -Dvedette.sim.seed} the first seed.
+ * Each extension has a subclass for its types.
  */
-class DivergenceTest {
+public class DivergenceTest {
 
-    private static final int COMMANDS_FOR_COVERAGE = 100_000;
-    private static final int COMMANDS = Integer.getInteger("vedette.divergence.commands", COMMANDS_FOR_COVERAGE);
     private static final int BATCHES_PER_SEED = 10;
     private static final int COMMANDS_PER_BATCH = 500;
     private static final int SLOT = HashSlot.of(ByteText.bytes("{t}"));
-
-    /** These run more often, so that the others find data. */
-    private static final List<String> FILLING = List.of(
-            "xadd",
-            "xadd",
-            "xgroup|create",
-            "xreadgroup",
-            "hset",
-            "rpush",
-            "sadd",
-            "zadd",
-            "geoadd",
-            "pfadd",
-            "cf.insert",
-            "cms.initbydim",
-            "topk.reserve",
-            "tdigest.create",
-            "json.set");
 
     /** Runs ARGV, a sequence of commands that each follow their length. With redis.call, the first error ends it. */
     private static final String SCRIPT =
@@ -84,13 +65,28 @@ class DivergenceTest {
             "list-max-listpack-size 2",
             "stream-node-max-entries 2");
 
-    /** How often each command has changed data outside transactions and scripts. */
+    /** How often each command under test has changed data outside transactions and scripts. */
     private final Map<String, Integer> effective = new TreeMap<>();
 
+    /** Returns the length of a run in which every command under test changes data. */
+    protected int commandsForCoverage() {
+        return 75_000;
+    }
+
+    protected WriteGenerator generator(Random random, MemoryServer master) {
+        return new WriteGenerator(random, master);
+    }
+
+    /** Returns directives for the master. The replica and the server that loads the AOF keep their defaults. */
+    protected List<String> masterSettings() {
+        return List.of();
+    }
+
     @Test
-    void everyCopyEqualsTheMaster(@TempDir Path directory) throws IOException {
+    protected void everyCopyEqualsTheMaster(@TempDir Path directory) throws IOException {
+        int length = Integer.getInteger("vedette.divergence.commands", commandsForCoverage());
         long first = Long.getLong("vedette.sim.seed", 0);
-        long seeds = Math.ceilDiv(COMMANDS, BATCHES_PER_SEED * COMMANDS_PER_BATCH);
+        long seeds = Math.ceilDiv(length, BATCHES_PER_SEED * COMMANDS_PER_BATCH);
         List<String> failures = new ArrayList<>();
         for (long seed = first; seed < first + seeds; seed++) {
             Deployment deployment = new Deployment(Files.createDirectory(directory.resolve("seed" + seed)), seed);
@@ -109,10 +105,12 @@ class DivergenceTest {
                         .limit(8)
                         .toList());
         assertEquals("", String.join("\n", failures));
-        if (COMMANDS >= COMMANDS_FOR_COVERAGE) {
+        if (length >= commandsForCoverage()) {
+            MemoryServer server = new MemoryServer();
             assertEquals(
                     List.of(),
-                    WriteGenerator.writeCommands(new MemoryServer()).stream()
+                    WriteGenerator.writeCommands(server).stream()
+                            .filter(generator(new Random(first), server)::covers)
                             .map(Command::fullName)
                             .filter(name -> !effective.containsKey(name))
                             .toList(),
@@ -171,9 +169,7 @@ class DivergenceTest {
             List<String> settings = new ArrayList<>(
                     List.of("appendfsync no", "aof-use-rdb-preamble " + (seed % 3 == 0 ? "no" : "yes")));
             settings.addAll(seed % 4 < 2 ? SMALL_ENCODINGS : List.of());
-            // The copies keep the default parameters for new filters.
-            settings.addAll(
-                    List.of("bf-initial-size 2", "bf-error-rate 0.1", "cf-initial-size 4", "cf-max-expansions 3"));
+            settings.addAll(masterSettings());
             shards = seed % 2 == 0 ? null : new TwoShards(directory, settings.toArray(String[]::new));
             settings.addAll(List.of("databases 2", "save \"\"", "dir \"" + directory + "\""));
             master = shards == null ? new MemoryServer(settings.toArray(String[]::new)) : shards.source;
@@ -181,7 +177,7 @@ class DivergenceTest {
                     "databases 2",
                     "enable-debug-command yes",
                     "dir \"" + master.store.instance.config.directory() + "\"");
-            generator = new WriteGenerator(random, master);
+            generator = generator(random, master);
             // A flush cancels a migration, and functions belong to no slot.
             commands = WriteGenerator.writeCommands(master).stream()
                     .filter(command -> shards == null || KeyPositions.has(command))
@@ -259,9 +255,7 @@ class DivergenceTest {
         }
 
         private Command nextCommand() {
-            Command command = random.nextInt(4) == 0
-                    ? Objects.requireNonNull(master.store.commands.declared(generator.pick(FILLING)))
-                    : generator.pick(commands);
+            Command command = generator.pickCommand(commands);
             // Commands for any type mostly destroy data.
             boolean destroys =
                     command.group().equals("generic") && !command.name().matches("move|persist|sort");
@@ -274,7 +268,9 @@ class DivergenceTest {
             long changes = master.store.dataset.persistence.dirty();
             send(words);
             if (master.store.dataset.persistence.dirty() != changes) {
-                effective.merge(command.fullName(), 1, Integer::sum);
+                if (generator.covers(command)) {
+                    effective.merge(command.fullName(), 1, Integer::sum);
+                }
                 // A migration forwards only the commands whose keys it can locate.
                 assertNotNull(KeyPositions.of(command, Args.of(ByteText.bytes(words))), "the keys are not found");
             }

@@ -21,75 +21,46 @@ import java.util.stream.Stream;
  * argument whose name has no values here fails the test. Few distinct keys and values, boundary numbers and random
  * invalid arguments make commands fail early, fail halfway or change nothing.
  */
-final class WriteGenerator {
+public class WriteGenerator {
 
-    private static final List<String> TYPES = List.of(
-            "string",
-            "bitmap",
-            "hyperloglog",
-            "list",
-            "set",
-            "sorted-set",
-            "geo",
-            "hash",
-            "stream",
-            "bf",
-            "cf",
-            "cms",
-            "topk",
-            "tdigest",
-            "json");
-    private static final String EXTREMES = "9223372036854775807 -9223372036854775808";
+    private static final List<String> TYPES =
+            List.of("string", "bitmap", "hyperloglog", "list", "set", "sorted-set", "geo", "hash", "stream");
+    private static final List<String> FILLING =
+            List.of("xadd", "xadd", "xgroup|create", "xreadgroup", "hset", "rpush", "sadd", "zadd", "geoadd", "pfadd");
+
+    public static final String EXTREMES = "9223372036854775807 -9223372036854775808";
 
     /** The values for each argument name. A name may be qualified by a command or by its group. */
-    private static final Map<String, String> VALUES = Stream.of(
-                    "value element pivot ifeq-value ifne-value = a b 1 7 -3 1.5 9223372036854775806 "
-                            + "long".repeat(20),
-                    "field member = a b c d 1 2 3 4 " + "long".repeat(20),
-                    "count index start stop offset min max frequency = 0 0 1 1 2 3 5 -1 -1 -2",
-                    "increment decrement integer float lowerbound upperbound = 0 1 1 -1 5 200 0.1 1e308 inf -inf "
-                            + EXTREMES,
-                    "score weight zremrangebyscore:min zremrangebyscore:max = 0 -0 1 1 2 -1 0.1 1e308 inf -inf",
-                    "zremrangebylex:min zremrangebylex:max = - + [a (b [c",
-                    "bitmap:value = 0 1 1 2 300",
-                    "bitmap:offset = 0 1 7 130 140 800 #3",
-                    "setrange:offset = 0 1 4 16 17 19 22 100",
-                    "encoding = u1 u4 i8 i64",
-                    "seconds = 0 -1 1 1 1000 1000",
-                    "milliseconds ttl ms = 0 0 -1 1 20 200 1000000",
-                    "timeout xreadgroup:milliseconds = 1",
-                    "db destination-db index1 index2 = 0 1 1",
-                    "longitude latitude = 13 13.1 13.2 13.3 13.4 13.5 13.6 181",
-                    "radius width height = 0 20 90000",
-                    "pattern = # nosort {t}string* {t}hash*->a",
-                    "ifdeq-digest ifdne-digest = e6c632b61e964e1f 0000000000000000",
-                    "group groupname = g g g h",
-                    "consumer consumername pid iid username password host = a b c",
-                    "min-idle-time = 0 0 5",
-                    "entries_read entries_added = -1 0 1 5 100",
-                    "idmp-duration idmp-maxsize port = 1 2 100",
-                    "json:path = $ $ $ . $.a .a $.b $.* $.* $..* $..* $..a $[0] $.a[-1] $.a[::2] $..[?@>1] $[0,0]",
-                    "json = 1 0.1 true null \"s\" [] {} {\"a\":null} [1,[2.123456],false,\"s\"] "
-                            + "{\"a\":[1,2,3],\"b\":{\"a\":true,\"c\":\"s\"}} "
-                            + "{\"b\":2,\"a\":[" + "\"longlonglonglong\",".repeat(120) + "true]}",
-                    "json-string = \"\" \"s\" 1",
-                    "json:number = 0 1 2 -1 0.1 1e308 " + EXTREMES,
-                    "pfdebug:subcommand = getreg todense decode encoding",
-                    "item = a b c d e f g h i j k l m n o p 1 2 " + "long".repeat(20),
-                    "error_rate error probability = 0.3 0.3 0.3 0.01 1e-300",
-                    "capacity = 1 2 4 4 6 8",
-                    "expansion = 0 1 1 2",
-                    "bucketsize maxiterations topk = 1 2 3",
-                    "cms:width cms:depth topk:width topk:depth = 2 2 2 2 2 2 3",
-                    "cms:increment topk:increment cms:weight = 0 1 1 1 2 5 200 -1 4294967295",
-                    "decay = 0.5 0.9 1",
-                    "compression = 1 1 2 100",
-                    "tdigest:value = 0 -0 1 1 2 3 7 -3 0.1 1.5 1e308 -1e308",
-                    "library-name = a b")
-            .map(row -> row.split(" = ", -1))
-            .flatMap(row -> Stream.of(row[0].split(" ", -1)).map(name -> Map.entry(name, row[1])))
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    private static final List<String> VALUES = List.of(
+            "value element pivot ifeq-value ifne-value = a b 1 7 -3 1.5 9223372036854775806 " + "long".repeat(20),
+            "field member = a b c d 1 2 3 4 " + "long".repeat(20),
+            "count index start stop offset min max frequency = 0 0 1 1 2 3 5 -1 -1 -2",
+            "increment decrement integer float lowerbound upperbound = 0 1 1 -1 5 200 0.1 1e308 inf -inf " + EXTREMES,
+            "score weight zremrangebyscore:min zremrangebyscore:max = 0 -0 1 1 2 -1 0.1 1e308 inf -inf",
+            "zremrangebylex:min zremrangebylex:max = - + [a (b [c",
+            "bitmap:value = 0 1 1 2 300",
+            "bitmap:offset = 0 1 7 130 140 800 #3",
+            "setrange:offset = 0 1 4 16 17 19 22 100",
+            "encoding = u1 u4 i8 i64",
+            "seconds = 0 -1 1 1 1000 1000",
+            "milliseconds ttl ms = 0 0 -1 1 20 200 1000000",
+            "timeout xreadgroup:milliseconds = 1",
+            "db destination-db index1 index2 = 0 1 1",
+            "longitude latitude = 13 13.1 13.2 13.3 13.4 13.5 13.6 181",
+            "radius width height = 0 20 90000",
+            "pattern = # nosort {t}string* {t}hash*->a",
+            "ifdeq-digest ifdne-digest = e6c632b61e964e1f 0000000000000000",
+            "group groupname = g g g h",
+            "consumer consumername pid iid username password host = a b c",
+            "min-idle-time = 0 0 5",
+            "entries_read entries_added = -1 0 1 5 100",
+            "idmp-duration idmp-maxsize port = 1 2 100",
+            "pfdebug:subcommand = getreg todense decode encoding",
+            "library-name = a b");
 
+    private final List<String> types;
+    private final List<String> filling;
+    private final Map<String, String> values;
     private final Random random;
     private final MemoryServer server;
     private final MemoryClient reader;
@@ -99,9 +70,26 @@ final class WriteGenerator {
     private int repeats;
 
     private String lastKey = "";
-    private String chunk = "";
 
     WriteGenerator(Random random, MemoryServer server) {
+        this(random, server, TYPES, FILLING, List.of());
+    }
+
+    /**
+     * Creates a generator that concentrates on some types.
+     *
+     * @param types their command groups
+     * @param filling the commands that run more often, so that the others find data
+     * @param moreValues additions to {@link #VALUES}
+     */
+    public WriteGenerator(
+            Random random, MemoryServer server, List<String> types, List<String> filling, List<String> moreValues) {
+        this.types = types;
+        this.filling = filling;
+        this.values = Stream.concat(VALUES.stream(), moreValues.stream())
+                .map(row -> row.split(" = ", -1))
+                .flatMap(row -> Stream.of(row[0].split(" ", -1)).map(name -> Map.entry(name, row[1])))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         this.random = random;
         this.server = server;
         this.reader = server.client();
@@ -118,6 +106,22 @@ final class WriteGenerator {
                 .filter(command -> !command.fullName().equals("cluster|importslots"))
                 .sorted(Comparator.comparing(Command::fullName))
                 .toList();
+    }
+
+    /** Returns whether the command is under test: any command in the store, and only its own ones in an extension. */
+    boolean covers(Command command) {
+        return types.equals(TYPES) || types.contains(command.group());
+    }
+
+    /** Picks a command. Those that are not under test replace, move and delete the values of the others. */
+    Command pickCommand(List<Command> commands) {
+        if (random.nextInt(4) == 0) {
+            return Objects.requireNonNull(server.store.commands.declared(pick(filling)));
+        }
+        return pick(
+                random.nextBoolean()
+                        ? commands
+                        : commands.stream().filter(this::covers).toList());
     }
 
     List<String> next(Command command) {
@@ -159,13 +163,14 @@ final class WriteGenerator {
     }
 
     /** Usually returns a key that is meant for the group's type. All keys share a hash slot. */
-    String key(String group) {
-        lastKey =
-                "{t}" + (TYPES.contains(group) && random.nextInt(20) > 0 ? group : pick(TYPES)) + random.nextInt(1, 3);
+    protected final String key(String group) {
+        boolean typed = TYPES.contains(group) || types.contains(group);
+        lastKey = "{t}" + (typed && random.nextInt(20) > 0 ? group : pick(types)) + random.nextInt(1, 3);
         return lastKey;
     }
 
-    private String value(Command command, String name) {
+    /** Returns a value for the argument with this name. */
+    protected String value(Command command, String name) {
         long now = server.store.instance.clock.nowMillis();
         return switch (name) {
             case "numkeys", "numfields", "numids", "num-vertices" -> Integer.toString(repeats);
@@ -177,26 +182,17 @@ final class WriteGenerator {
             case "serialized-value" ->
                 String.valueOf(
                         (command.parent() == null ? read("DUMP", key("")) : read("FUNCTION", "DUMP")).byteText());
-            case "iterator" -> nextChunk(command.group());
-            case "data" -> chunk;
             case "function-code" ->
                 "#!lua name=" + pick("a b") + "\nredis.register_function('" + pick("f g h") + "', function() end) "
                         + pick("  error()");
             default ->
                 pick(Stream.of(command.name() + ":" + name, command.group() + ":" + name, name)
-                        .map(VALUES::get)
+                        .map(values::get)
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElseThrow(() -> new AssertionError(
                                 "no generator for the argument '" + name + "' of " + command.fullName())));
         };
-    }
-
-    /** Reads a filter's header or first array into {@link #chunk}, and returns its iterator. */
-    private String nextChunk(String group) {
-        List<Reply> reply = read(group + ".scandump", key(group), pick("0 1")).elements();
-        chunk = reply.isEmpty() ? "junk" : String.valueOf(reply.getLast().byteText());
-        return !reply.isEmpty() && reply.getFirst() instanceof Reply.Int(long iterator) ? Long.toString(iterator) : "1";
     }
 
     private String streamId(long now) {
@@ -206,11 +202,11 @@ final class WriteGenerator {
                 : String.valueOf(pick(entries).elements().getFirst().text());
     }
 
-    private Reply read(String... command) {
+    protected final Reply read(String... command) {
         return Objects.requireNonNull(reader.command(command));
     }
 
-    private String pick(String values) {
+    protected final String pick(String values) {
         return pick(List.of(values.split(" ", -1)));
     }
 

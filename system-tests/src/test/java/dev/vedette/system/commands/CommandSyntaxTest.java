@@ -1,4 +1,4 @@
-package dev.vedette.store.family.server;
+package dev.vedette.system.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

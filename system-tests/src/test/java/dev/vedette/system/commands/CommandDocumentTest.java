@@ -1,9 +1,10 @@
-package dev.vedette.store.command;
+package dev.vedette.system.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.MemoryServer;
+import dev.vedette.store.command.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

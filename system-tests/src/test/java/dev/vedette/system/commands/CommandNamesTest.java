@@ -1,4 +1,4 @@
-package dev.vedette.store.family.acl;
+package dev.vedette.system.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,7 +23,7 @@ class CommandNamesTest {
     /** Returns every command and subcommand of Redis 7.0 to 8.10 and its bundled modules, except Sentinel's. */
     private static List<String> names() throws IOException {
         try (InputStream file =
-                Objects.requireNonNull(CommandNamesTest.class.getResourceAsStream("redis-commands.txt"))) {
+                Objects.requireNonNull(CommandNamesTest.class.getResourceAsStream("/redis-commands.txt"))) {
             return new String(file.readAllBytes(), StandardCharsets.US_ASCII)
                     .lines()
                     .toList();
