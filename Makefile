@@ -196,6 +196,6 @@ bench: ## Measure beside Valkey 9.1 and Redis 8.8, and write the results page; 1
 bench-%: ## Run one benchmark, such as bench-quick, with ARGS. `bench/run --help` lists them.
 	bench/run $* $(ARGS) $(if $(ONLY),--only '$(ONLY)')
 
-bench/target/bench.jar: $(shell find libraries store-verticle replication-verticle bench -path '*/src/main/*' -name '*.java')
+bench/target/bench.jar: $(shell find libraries store-verticle extensions replication-verticle bench -path '*/src/main/*' -name '*.java')
 	$(MVN) -DskipTests -pl bench -am package
 	touch $@

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Polls for the effects of other threads and processes. An attempt is repeated only after a failed assertion or an I/O
@@ -81,6 +82,8 @@ public final class Eventually {
             boolean last = System.nanoTime() - began > limit.toNanos();
             try {
                 return question.ask();
+            } catch (TestAbortedException unmetNeed) {
+                throw unmetNeed;
             } catch (Hopeless ended) {
                 throw new AssertionError("Waited until " + what + ", but " + ended.getMessage(), ended);
             } catch (InterruptedException interrupted) {

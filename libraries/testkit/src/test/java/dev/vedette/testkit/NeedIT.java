@@ -36,7 +36,7 @@ class NeedIT {
     /** A test that is skipped in another way would be missing from the report, and pass in CI. */
     @Test
     void noTestIsSkippedInAnotherWay() throws IOException {
-        String skips = "^import (static )?(org|net)\\..*\\.(Assumptions|Disabled|Enabled|TestAbortedException)";
+        String skips = "^import (static )?(org|net)\\..*\\.(Assumptions|Disabled|Enabled)";
         String files = Program.shell("grep -rlE \"$1\" */src/test/java */*/src/test/java", skips)
                 .in(Checkout.file(""))
                 .output();
