@@ -13,6 +13,8 @@
   <description>The RDB snapshot codec.</description>
 
   <dependencies>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
+    <dependency><groupId>com.ning</groupId><artifactId>compress-lzf</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

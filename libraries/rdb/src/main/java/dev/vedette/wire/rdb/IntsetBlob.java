@@ -1,5 +1,6 @@
 package dev.vedette.wire.rdb;
 
+import dev.vedette.syntax.Decimals;
 /**
  * Reads an intset: sorted integers of equal width. All fields are little endian.
  *
@@ -44,7 +45,7 @@ final class IntsetBlob extends PackedBlob {
     byte[] next() {
         long value = value(at);
         at += width;
-        return decimal(value);
+        return Decimals.bytes(value);
     }
 
     private long value(int index) {

@@ -57,27 +57,6 @@ abstract sealed class PackedBlob permits IntsetBlob, ListpackBlob, ZiplistBlob, 
         return unsigned(index) | (unsigned(index + 1) << 8) | (bytes[index + 2] << 16);
     }
 
-    /** Formats an integer as ASCII decimal digits. */
-    static byte[] decimal(long value) {
-        if (value == Long.MIN_VALUE) {
-            return Long.toString(value).getBytes(StandardCharsets.ISO_8859_1);
-        }
-        long rest = Math.abs(value);
-        int length = value < 0 ? 2 : 1;
-        for (long left = rest / 10; left != 0; left /= 10) {
-            length++;
-        }
-        byte[] digits = new byte[length];
-        int index = length;
-        do {
-            digits[--index] = (byte) ('0' + rest % 10);
-            rest /= 10;
-        } while (rest != 0);
-        if (value < 0) {
-            digits[0] = '-';
-        }
-        return digits;
-    }
 
     /** Parses a score: a decimal number with an optional exponent, or an infinity. Returns NaN for any other text. */
     static double score(byte[] text) {

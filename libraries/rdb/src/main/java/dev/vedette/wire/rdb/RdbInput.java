@@ -1,5 +1,6 @@
 package dev.vedette.wire.rdb;
 
+import dev.vedette.syntax.Decimals;
 import static dev.vedette.wire.rdb.RdbFormat.*;
 
 import java.io.IOException;
@@ -190,9 +191,9 @@ final class RdbInput {
             case LENGTH_32_BIT -> exactly(stringLength(longLength(first)));
             default ->
                 switch (first & 0x3f) {
-                    case STRING_INT8 -> PackedBlob.decimal((byte) unsignedByte());
-                    case STRING_INT16 -> PackedBlob.decimal((short) (unsignedByte() | (unsignedByte() << 8)));
-                    case STRING_INT32 -> PackedBlob.decimal(intLittleEndian());
+                    case STRING_INT8 -> Decimals.bytes((byte) unsignedByte());
+                    case STRING_INT16 -> Decimals.bytes((short) (unsignedByte() | (unsignedByte() << 8)));
+                    case STRING_INT32 -> Decimals.bytes(intLittleEndian());
                     case STRING_LZF -> lzf();
                     default -> throw corrupt("Unknown RDB string encoding type " + (first & 0x3f));
                 };
@@ -207,7 +208,7 @@ final class RdbInput {
             throw corrupt("Invalid LZF compressed string");
         }
         byte[] whole = new byte[length];
-        if (!Lzf.decompress(packed, whole)) {
+        if (!Lzf.decompress(packed, 0, packedLength, whole, length)) {
             throw corrupt("Invalid LZF compressed string");
         }
         return whole;

@@ -1,5 +1,6 @@
 package dev.vedette.wire.rdb;
 
+import dev.vedette.syntax.Decimals;
 import static dev.vedette.wire.rdb.RdbFormat.*;
 
 import java.io.ByteArrayOutputStream;
@@ -45,13 +46,12 @@ public final class RdbWriter {
     private static final int COMPRESS_GAIN_BYTES_MIN = 4;
     private static final int PACKED_PAGES_BYTES_MAX = 32 << 20;
     private static final int INTEGER_DIGITS_MAX = 11;
-    private static final int LONG_DIGITS_MAX = 20;
 
     private final RdbSink sink;
     private final boolean compression;
     private final boolean checksum;
     private final byte[] buffer;
-    private final Lzf lzf = new Lzf();
+    private @Nullable Lzf lzf;
     private byte[] scratch = new byte[0];
     private int filled;
     private long flushedBytes;
@@ -644,8 +644,7 @@ public final class RdbWriter {
     }
 
     void bulk(byte[] array, int offset, int length) throws IOException {
-        if (length <= INTEGER_DIGITS_MAX) {
-            long value = canonicalInteger(array, offset, length);
+        if (length <= INTEGER_DIGITS_MAX && Decimals.isInteger(array, offset, length)) { long value = Decimals.parse(array, offset, length);
             if (value == (int) value) {
                 integerString(value);
                 return;
@@ -674,11 +673,11 @@ public final class RdbWriter {
      */
     private boolean compressed(byte[][] pages, int length) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        byte[] out = new byte[2 * pages[0].length];
+        byte[] out = new byte[(int) Lzf.compressedBytesMax(pages[0].length)];
         for (int page = 0, left = length; left > 0; left -= pages[page++].length) {
-            int count = lzf.compress(pages[page], 0, Math.min(left, pages[page].length), out, out.length);
+            int count = lzf().compress(pages[page], 0, Math.min(left, pages[page].length), out);
             packed.write(out, 0, count);
-            if (count == 0 || packed.size() > Math.min(length / 4, PACKED_PAGES_BYTES_MAX)) {
+            if (packed.size() > Math.min(length / 4, PACKED_PAGES_BYTES_MAX)) {
                 return false;
             }
         }
@@ -686,36 +685,9 @@ public final class RdbWriter {
         return true;
     }
 
-    /** Parses a canonical decimal integer. Returns Long.MAX_VALUE for any other input. */
-    private static long canonicalInteger(byte[] array, int offset, int length) {
-        if (length == 0) {
-            return Long.MAX_VALUE;
-        }
-        int at = offset;
-        int end = offset + length;
-        boolean negative = array[at] == '-';
-        if (negative) {
-            at++;
-        }
-        if (at == end || array[at] < '0' || array[at] > '9') {
-            return Long.MAX_VALUE;
-        }
-        if (array[at] == '0') {
-            return length == 1 ? 0 : Long.MAX_VALUE;
-        }
-        long value = 0;
-        while (at < end) {
-            int digit = array[at++] - '0';
-            if (digit < 0 || digit > 9) {
-                return Long.MAX_VALUE;
-            }
-            value = value * 10 + digit;
-        }
-        return negative ? -value : value;
-    }
 
     private void integerString(long value) throws IOException {
-        ensureCapacity(1 + LONG_DIGITS_MAX);
+        ensureCapacity(1 + Decimals.LENGTH_MAX);
         if (value == (byte) value) {
             buffer[filled++] = (byte) (LENGTH_ENCODED | STRING_INT8);
             buffer[filled++] = (byte) value;
@@ -728,48 +700,33 @@ public final class RdbWriter {
             INT_LE.set(buffer, filled + 1, (int) value);
             filled += 5;
         } else {
-            digits(value);
+            length(Decimals.length(value));
+filled = Decimals.write(value, buffer, filled);
         }
     }
 
-    /**
-     * Writes an integer that exceeds 32 bits as a decimal string. It has at most 20 characters, so its length is one
-     * byte.
-     */
-    private void digits(long value) {
-        int digits = value < 0 ? 1 : 0;
-        for (long rest = value; rest != 0; rest /= 10) {
-            digits++;
-        }
-        buffer[filled++] = (byte) digits;
-        int at = filled + digits;
-        filled = at;
-        for (long rest = value; rest != 0; rest /= 10) {
-            buffer[--at] = (byte) ('0' + Math.abs(rest % 10));
-        }
-        if (value < 0) {
-            buffer[--at] = '-';
-        }
-    }
 
     private boolean compressed(byte[] array, int offset, int length) throws IOException {
-        int outMax = length - COMPRESS_GAIN_BYTES_MIN;
+        long outMax = Lzf.compressedBytesMax(length);
+if (outMax > RdbInput.STRING_BYTES_MAX) { return false; }
         byte[] out = scratch;
         if (out.length < outMax) {
-            out = new byte[Math.max(outMax, Math.min(2 * outMax, SCRATCH_KEPT_BYTES))];
+            out = new byte[(int) Math.max(outMax, Math.min(2 * outMax, SCRATCH_KEPT_BYTES))];
             if (out.length <= SCRATCH_KEPT_BYTES) {
                 scratch = out;
             }
         }
-        int packed = lzf.compress(array, offset, length, out, outMax);
-        if (packed == 0) {
+        int packed = lzf().compress(array, offset, length, out); if (packed > length - COMPRESS_GAIN_BYTES_MIN) {
             return false;
         }
         packedString(out, packed, length);
         return true;
     }
 
-    private void packedString(byte[] packed, int packedLength, int length) throws IOException {
+    /** Creates the encoder on first use, because most DUMP payloads need none. */
+private Lzf lzf() { if (lzf == null) { lzf = new Lzf(); } return lzf; }
+
+private void packedString(byte[] packed, int packedLength, int length) throws IOException {
         ensureCapacity(1);
         buffer[filled++] = (byte) (LENGTH_ENCODED | STRING_LZF);
         length(packedLength);

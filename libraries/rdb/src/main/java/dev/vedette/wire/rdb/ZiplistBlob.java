@@ -1,5 +1,6 @@
 package dev.vedette.wire.rdb;
 
+import dev.vedette.syntax.Decimals;
 /**
  * Reads a ziplist, the compact encoding of small collections before Redis 7. Fields are little endian unless noted.
  *
@@ -86,7 +87,7 @@ final class ZiplistBlob extends PackedBlob {
         if (head < 0xC0) {
             return copy(data, length);
         }
-        return decimal(
+        return Decimals.bytes(
                 switch (head) {
                     case 0xC0 -> (short) SHORT_LE.get(bytes, data);
                     case 0xD0 -> (int) INT_LE.get(bytes, data);

@@ -1,5 +1,7 @@
 package dev.vedette.wire.rdb;
 
+import java.util.Random;
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -32,11 +34,7 @@ class LzfTest {
 
     @Property(tries = 500)
     void whatWasPackedComesBack(@ForAll("repetitive") byte[] bytes) {
-        byte[] room = new byte[bytes.length + bytes.length / 32 + 1];
-        int packed = LZF.compress(bytes, 0, bytes.length, room, room.length);
-        byte[] back = new byte[bytes.length];
-        assertTrue(Lzf.decompress(Arrays.copyOf(room, packed), back));
-        assertArrayEquals(bytes, back);
+        roundTrip(bytes);
     }
 
     @Test
@@ -46,28 +44,49 @@ class LzfTest {
         for (int i = 30_000; i < bytes.length; i++) {
             bytes[i] = (byte) ((i * 7919) >>> 8);
         }
-        byte[] room = new byte[bytes.length];
-        int packed = LZF.compress(bytes, 0, bytes.length, room, room.length);
+        int packed = roundTrip(bytes);
         assertTrue(packed > 0 && packed < bytes.length, "packed to " + packed);
-        byte[] back = new byte[bytes.length];
-        assertTrue(Lzf.decompress(Arrays.copyOf(room, packed), back));
-        assertArrayEquals(bytes, back);
     }
 
     @Test
     void whatDoesNotFitIsNotPacked() {
         byte[] bytes = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22};
-        assertEquals(0, LZF.compress(bytes, 0, bytes.length, new byte[64], bytes.length - 4));
+        assertArrayEquals(DumpPayload.write(false, out -> out.string(bytes, 0, bytes.length)), DumpPayload.write(true, out -> out.string(bytes, 0, bytes.length)));
     }
 
     @Property(tries = 2000)
     void garbageIsRefusedOrUnpacked(@ForAll @Size(max = 60) byte[] garbage, @ForAll @Size(max = 300) byte[] room) {
         // The property is that this does not throw.
-        Lzf.decompress(garbage, room);
+        Lzf.decompress(garbage, 0, garbage.length, room, room.length);
     }
 
     @Test
     void aReferenceBeforeTheBeginningIsRefused() {
-        assertFalse(Lzf.decompress(new byte[] {0, 'a', 0x20, 5}, new byte[4]));
+        assertFalse(Lzf.decompress(new byte[] {0, 'a', 0x20, 5}, 0, 4, new byte[4], 4));
     }
+
+@Test
+void incompressibleInputOfAnyLengthFitsTheBound() {
+Random random = new Random(1);
+for (int length = 0; length < 1 << 20; length += 1 + length / 64) { byte[] bytes = new byte[length]; random.nextBytes(bytes); roundTrip(bytes); }
+}
+
+@Test
+void onlyTheExactLengthsAreAccepted() {
+byte[] packed = {0, 'a', (byte) 0xE0, 1, 0, 0, 'b'};
+Map<Integer, Integer> outputByInputLength = Map.of(0, 0, 2, 1, 5, 11, 7, 12);
+for (int in = 0; in <= packed.length; in++) { for (int out = 0; out < 16; out++) {
+assertEquals(outputByInputLength.getOrDefault(in, -1) == out, Lzf.decompress(packed, 0, in, new byte[16], out), in + " to " + out);
+} }
+}
+
+/** Returns the compressed length. */
+private static int roundTrip(byte[] bytes) {
+byte[] packed = new byte[(int) Lzf.compressedBytesMax(bytes.length)];
+int length = LZF.compress(bytes, 0, bytes.length, packed);
+byte[] back = new byte[bytes.length];
+assertTrue(Lzf.decompress(packed, 0, length, back, back.length));
+assertArrayEquals(bytes, back);
+return length;
+}
 }

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.stream;
 
+import dev.vedette.wire.rdb.Listpack;
 import dev.vedette.syntax.Decimals;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
-package dev.vedette.store.type.stream;
+package dev.vedette.wire.rdb;
 
+import org.jetbrains.annotations.ApiStatus;
 import dev.vedette.syntax.Decimals;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -25,14 +26,15 @@ import java.nio.ByteOrder;
  * as in Redis. These methods do not validate; external data must be validated first. Elements are addressed by byte
  * offset.
  */
-final class Listpack {
+@ApiStatus.Internal
+public final class Listpack {
 
-    static final int HEADER_BYTES = 6;
-    static final int END_BYTES = 1;
+    public static final int HEADER_BYTES = 6;
+    public static final int END_BYTES = 1;
     /** The maximum encoded size of an integer. */
-    static final int INTEGER_BYTES_MAX = 10;
+    public static final int INTEGER_BYTES_MAX = 10;
 
-    private static final int COUNT_UNKNOWN = 0xffff;
+    static final int COUNT_UNKNOWN = 0xffff;
     private static final int TEXT_32 = 0xF0;
 
     private static final VarHandle SHORTS =
@@ -45,17 +47,17 @@ final class Listpack {
     // ------------------------------------------------------------------ header
 
     /** Returns the listpack's size in bytes. The array may be longer. */
-    static int bytes(byte[] pack) {
+    public static int bytes(byte[] pack) {
         return (int) INTS.get(pack, 0);
     }
 
     /** Returns the offset just past the last element. */
-    static int end(byte[] pack) {
+    public static int end(byte[] pack) {
         return bytes(pack) - END_BYTES;
     }
 
     /** Updates the header and terminator after appending {@code elements} elements that end at {@code end}. */
-    static void updateHeader(byte[] pack, int end, int elements) {
+    public static void updateHeader(byte[] pack, int end, int elements) {
         int count = (short) SHORTS.get(pack, 4) & 0xffff;
         pack[end] = (byte) 0xff;
         INTS.set(pack, 0, end + END_BYTES);
@@ -65,13 +67,13 @@ final class Listpack {
     // ------------------------------------------------------------------ reading
 
     /** Returns the offset of the next element. */
-    static int next(byte[] pack, int at) {
+    public static int next(byte[] pack, int at) {
         int bytes = elementBytes(pack, at);
         return at + bytes + backBytes(bytes);
     }
 
     /** Returns the offset of the element that ends at {@code at}. */
-    static int previous(byte[] pack, int at) {
+    public static int previous(byte[] pack, int at) {
         int position = at - 1;
         int bytes = pack[position] & 0x7f;
         int shift = 7;
@@ -83,13 +85,13 @@ final class Listpack {
         return position - bytes;
     }
 
-    static boolean isInteger(byte[] pack, int at) {
+    public static boolean isInteger(byte[] pack, int at) {
         int kind = pack[at] & 0xff;
         return kind < 0x80 || kind >= 0xC0 && kind < 0xE0 || kind > TEXT_32;
     }
 
     /** Returns the value of the integer element at {@code at}. */
-    static long integer(byte[] pack, int at) {
+    public static long integer(byte[] pack, int at) {
         int kind = pack[at] & 0xff;
         if (kind < 0x80) {
             return kind;
@@ -110,13 +112,13 @@ final class Listpack {
     }
 
     /** Returns the offset of a string element's content. */
-    static int textOffset(byte[] pack, int at) {
+    public static int textOffset(byte[] pack, int at) {
         int kind = pack[at] & 0xff;
         return at + (kind < 0xC0 ? 1 : kind < TEXT_32 ? 2 : 5);
     }
 
     /** Returns the length of a string element's content. */
-    static int textLength(byte[] pack, int at) {
+    public static int textLength(byte[] pack, int at) {
         int kind = pack[at] & 0xff;
         if (kind < 0xC0) {
             return kind & 0x3f;
@@ -124,7 +126,8 @@ final class Listpack {
         return kind < TEXT_32 ? (kind & 0x0f) << 8 | pack[at + 1] & 0xff : (int) INTS.get(pack, at + 1);
     }
 
-    private static int elementBytes(byte[] pack, int at) {
+    /** Returns the size of an element without its backlen. */
+static int elementBytes(byte[] pack, int at) {
         int kind = pack[at] & 0xff;
         if (kind < 0x80) {
             return 1;
@@ -145,7 +148,7 @@ final class Listpack {
     }
 
     /** Returns whether the element equals the given bytes. An integer element is compared as decimal text. */
-    static boolean elementEquals(byte[] pack, int at, byte[] array, int offset, int length) {
+    public static boolean elementEquals(byte[] pack, int at, byte[] array, int offset, int length) {
         if (!isInteger(pack, at)) {
             int from = textOffset(pack, at);
             return textLength(pack, at) == length
@@ -157,7 +160,7 @@ final class Listpack {
     // ------------------------------------------------------------------ writing
 
     /** Returns the encoded size of the integer, including its backlen. */
-    static int sizeOf(long number) {
+    public static int sizeOf(long number) {
         int bytes;
         if (number >= 0 && number <= 127) {
             bytes = 1;
@@ -174,12 +177,12 @@ final class Listpack {
     }
 
     /** Returns an upper bound on the encoded size of a value of the given length. */
-    static long sizeMax(int length) {
+    public static long sizeMax(int length) {
         return length + 10L;
     }
 
     /** Writes an integer element and returns its end offset. */
-    static int write(byte[] pack, int at, long number) {
+    public static int write(byte[] pack, int at, long number) {
         int bytes = sizeOf(number) - 1;
         switch (bytes) {
             case 1 -> pack[at] = (byte) number;
@@ -211,7 +214,7 @@ final class Listpack {
     }
 
     /** Writes an element, encoded as an integer if possible, and returns its end offset. */
-    static int write(byte[] pack, int at, byte[] array, int offset, int length) {
+    public static int write(byte[] pack, int at, byte[] array, int offset, int length) {
         if (length <= Decimals.LENGTH_MAX && Decimals.isInteger(array, offset, length)) {
             return write(pack, at, Decimals.parse(array, offset, length));
         }
@@ -240,7 +243,7 @@ final class Listpack {
         return at + count;
     }
 
-    private static int backBytes(int bytes) {
+    static int backBytes(int bytes) {
         if (bytes <= 127) {
             return 1;
         } else if (bytes < 16383) {
