@@ -1,5 +1,10 @@
 package dev.vedette.json;
 
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import com.fasterxml.jackson.dataformat.cbor.CBORParser;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
@@ -7,105 +12,82 @@ import java.nio.ByteOrder;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 
-/** Parses the JSON subset of CBOR (RFC 8949) with little-endian typed arrays (RFC 8746), as in the dumps of Redis 8.8. */
+/**
+ * Parses the JSON subset of CBOR (RFC 8949) with little-endian typed arrays (RFC 8746), as in the dumps of Redis 8.8, with
+ * Jackson's streaming parser. Jackson converts some other items to JSON values, so their major type is checked here.
+ */
 final class CborParser {
 
-    private static final int UNSIGNED = 0;
-    private static final int NEGATIVE = 1;
-    private static final int BYTES = 2;
     private static final int TEXT = 3;
-    private static final int ARRAY = 4;
-    private static final int MAP = 5;
     private static final int TAG = 6;
     private static final int INDEFINITE = 31;
-    private static final byte BREAK = (byte) 0xff;
     private static final int TAG_BFLOAT16 = 65536;
 
-    private final ByteBuffer in;
+    private static final CBORFactory FACTORY = CBORFactory.builder()
+.enable(CBORParser.Feature.READ_UNDEFINED_AS_EMBEDDED_OBJECT).enable(CBORParser.Feature.READ_SIMPLE_VALUE_AS_EMBEDDED_OBJECT)
+.disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).streamReadConstraints(TextParser.UNLIMITED_LENGTHS).build();
+
+private final byte[] bytes;
+private final CBORParser in;
     private final CanonicalWriter out;
 
-    private CborParser(byte[] bytes, Budget budget) {
-        in = ByteBuffer.wrap(bytes);
+    private CborParser(byte[] bytes, CBORParser in, Budget budget) {
+        this.bytes = bytes; this.in = in;
         out = new CanonicalWriter(bytes.length, budget);
     }
 
     static Node parse(byte[] bytes, Budget budget) {
-        CborParser parser = new CborParser(bytes, budget);
-        parser.value();
-        if (parser.in.hasRemaining()) {
-            throw parser.invalid("trailing bytes");
-        }
-        return parser.out.finish().node();
-    }
+        try (CBORParser in = FACTORY.createParser(bytes)) { return new CborParser(bytes, in, budget).document(); }
+catch (IOException malformed) { throw new Refusal("invalid CBOR: " + String.valueOf(malformed.getMessage()).replace('\n', ' ')); } }
 
-    private void value() {
-        int head = (int) bigEndian(1);
-        switch (head >> 5) {
-            case UNSIGNED -> out.scalar(Packed.ascii(Long.toUnsignedString(argument(head))));
-            case NEGATIVE -> {
-                long magnitude = argument(head);
-                out.scalar(magnitude >= 0 ? Numbers.of(~magnitude) : Numbers.of(-0x1p64 - magnitude));
-            }
-            case TEXT -> {
-                CharBuffer text = text(head);
-                out.string(text.array(), 0, text.limit());
-            }
-            case ARRAY, MAP -> container(head);
-            case TAG -> typedArray(argument(head));
-            default -> out.scalar(simple(head));
-        }
-    }
+private Node document() throws IOException {
+do { copyToken(); } while (out.depth() > 0);
+if (position() != bytes.length) { throw invalid("trailing bytes"); }
+return out.finish().node();
+}
 
-    private Packed simple(int head) {
-        return switch (head) {
-            case 0xf4 -> Packed.FALSE;
-            case 0xf5 -> Packed.TRUE;
-            case 0xf6 -> Packed.NULL;
-            // An encoder uses a narrow form for any double that it represents exactly.
-            case 0xf9 -> FloatType.FP64.format(Float.float16ToFloat((short) bigEndian(2)));
-            case 0xfa -> FloatType.FP64.format(Float.intBitsToFloat((int) bigEndian(4)));
-            case 0xfb -> FloatType.FP64.format(Double.longBitsToDouble(bigEndian(8)));
-            default -> throw invalid("an item that JSON cannot represent");
-        };
-    }
+    private void copyToken() throws IOException {
+int start = position();
+JsonToken token = in.nextToken();
+if (token == null) { throw invalid("a truncated item"); }
+if (token != JsonToken.FIELD_NAME && !token.isStructEnd() && majorType(start) == TAG) { typedArray(); return; }
+switch (token) {
+case START_OBJECT, START_ARRAY -> {
+// Jackson takes a count of 2^31 or more for an indefinite length.
+if (!in.getParsingContext().hasExpectedLength() && (bytes[start] & 0x1f) != INDEFINITE) { throw invalid("a length beyond the end"); }
+out.open(token == JsonToken.START_OBJECT); }
+case END_OBJECT, END_ARRAY -> out.close(token == JsonToken.END_OBJECT);
+case FIELD_NAME -> { CharBuffer name = text(start); out.name(name.array(), 0, name.limit()); }
+case VALUE_STRING -> { CharBuffer text = text(start); out.string(text.array(), 0, text.limit()); }
+case VALUE_NUMBER_INT -> out.scalar(TextParser.normalize(in));
+// An encoder uses a narrow form for any double that it represents exactly.
+case VALUE_NUMBER_FLOAT -> out.scalar(FloatType.FP64.format(in.getDoubleValue()));
+case VALUE_TRUE -> out.scalar(Packed.TRUE);
+case VALUE_FALSE -> out.scalar(Packed.FALSE);
+case VALUE_NULL -> out.scalar(Packed.NULL);
+default -> throw invalid("an item that JSON cannot represent");
+}
+}
 
-    private void container(int head) {
-        boolean object = head >> 5 == MAP;
-        boolean indefinite = (head & 0x1f) == INDEFINITE;
-        int count = indefinite ? 0 : length(head);
-        out.open(object);
-        for (int i = 0; indefinite ? !skipBreak() : i < count; i++) {
-            if (object) {
-                CharBuffer name = text((int) bigEndian(1));
-                out.name(name.array(), 0, name.limit());
-            }
-            value();
-        }
-        out.close(object);
-    }
 
-    private boolean skipBreak() {
-        boolean found = in.hasRemaining() && in.get(in.position()) == BREAK;
-        in.position(in.position() + (found ? 1 : 0));
-        return found;
-    }
 
-    private void typedArray(long tag) {
-        int known = tag == (int) tag ? (int) tag : -1;
-        int width = switch (known) {
+
+    private void typedArray() throws IOException { int tag = in.getCurrentTag();
+        int width = switch (tag) {
             case 64, 68, 72 -> 1;
             case 69, 77, 84, TAG_BFLOAT16 -> 2;
             case 70, 78, 85 -> 4;
             case 71, 79, 86 -> 8;
-            default -> throw Refusal.unsupported("unknown CBOR tag " + Long.toUnsignedString(tag));
+            default -> throw Refusal.unsupported("unknown CBOR tag");
         };
-        ByteBuffer elements = content((int) bigEndian(1), BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        if (in.getCurrentTags().size() != 1 || !(in.getEmbeddedObject() instanceof byte[] content)) { throw invalid("a typed array without a byte string"); }
+ByteBuffer elements = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
         if (elements.remaining() % width != 0) {
             throw invalid("a typed array with a partial element");
         }
         out.open(false);
         while (elements.hasRemaining()) {
-            out.scalar(element(known, elements));
+            out.scalar(element(tag, elements));
         }
         out.close(false);
     }
@@ -127,53 +109,24 @@ final class CborParser {
         };
     }
 
-    private CharBuffer text(int head) {
-        try {
-            return UTF_8.newDecoder().decode(content(head, TEXT));
-        } catch (CharacterCodingException notUtf8) {
-            throw invalid("a string that is not UTF-8");
-        }
-    }
+/** Decodes the current string from its bytes, because Jackson accepts some invalid UTF-8. */
+private CharBuffer text(int start) throws IOException {
+int lengthCode = bytes[start] & 0x1f;
+if (majorType(start) != TEXT || lengthCode == INDEFINITE) { throw invalid("expected a string of definite length"); }
+in.finishToken();
+int from = start + 1 + (lengthCode < 24 ? 0 : 1 << (lengthCode - 24));
+return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, position() - from));
+}
 
-    private ByteBuffer content(int head, int majorType) {
-        if (head >> 5 != majorType) {
-            throw invalid("an item of the wrong type");
-        }
-        int length = length(head);
-        ByteBuffer content = in.slice(in.position(), length);
-        in.position(in.position() + length);
-        return content;
-    }
+private int majorType(int offset) { return (bytes[offset] & 0xff) >> 5; }
 
-    /** Reads a number of bytes or items, each of which needs at least one byte of the remaining input. */
-    private int length(int head) {
-        long length = argument(head);
-        if (length < 0 || length > in.remaining()) {
-            throw invalid("a length beyond the end");
-        }
-        return (int) length;
-    }
+private int position() { return (int) in.currentLocation().getByteOffset(); }
 
-    private long argument(int head) {
-        int info = head & 0x1f;
-        if (info > 27) {
-            throw invalid("an unsupported length");
-        }
-        return info < 24 ? info : bigEndian(1 << (info - 24));
-    }
 
-    private long bigEndian(int bytes) {
-        if (in.remaining() < bytes) {
-            throw invalid("a truncated item");
-        }
-        long value = 0;
-        for (int i = 0; i < bytes; i++) {
-            value = (value << 8) | Byte.toUnsignedLong(in.get());
-        }
-        return value;
-    }
+
+
 
     private Refusal invalid(String found) {
-        return new Refusal("invalid CBOR at offset " + in.position() + ": " + found);
+        return new Refusal("invalid CBOR at offset " + position() + ": " + found);
     }
 }
