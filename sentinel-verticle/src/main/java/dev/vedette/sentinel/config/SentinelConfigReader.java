@@ -63,7 +63,24 @@ public final class SentinelConfigReader {
             "resolve-hostnames",
             "announce-hostnames");
 
-    private static final String NO_SUCH_MASTER = "No such master with specified name.";
+    
+/** The per-master options that take one value. */
+        static final Set<String> MASTER_OPTIONS = Set.of(
+                "down-after-milliseconds",
+                "failover-timeout",
+                "parallel-syncs",
+                "notification-script",
+                "client-reconfig-script",
+                "auth-pass",
+                "auth-user",
+                "config-epoch",
+                "leader-epoch",
+                "master-reboot-down-after-period",
+                "primary-reboot-down-after-period",
+                "down-after-hint-milliseconds",
+                "failover-emptied-master");
+
+private static final String NO_SUCH_MASTER = "No such master with specified name.";
     private static final int RUN_ID_LENGTH = 40;
     private static final int INCLUDE_DEPTH_MAX = 64;
 
@@ -426,7 +443,7 @@ public final class SentinelConfigReader {
     }
 
     private static Optional<String> noSuchMaster(String option) {
-        return MasterDraft.OPTIONS.contains(option) ? Optional.of(NO_SUCH_MASTER) : unrecognized();
+        return MASTER_OPTIONS.contains(option) ? Optional.of(NO_SUCH_MASTER) : unrecognized();
     }
 
     private Optional<String> addReplica(MasterDraft master, String host, long port) {
@@ -478,20 +495,6 @@ public final class SentinelConfigReader {
     /** Collects one master's options during parsing. */
     private final class MasterDraft {
 
-        static final Set<String> OPTIONS = Set.of(
-                "down-after-milliseconds",
-                "failover-timeout",
-                "parallel-syncs",
-                "notification-script",
-                "client-reconfig-script",
-                "auth-pass",
-                "auth-user",
-                "config-epoch",
-                "leader-epoch",
-                "master-reboot-down-after-period",
-                "primary-reboot-down-after-period",
-                "down-after-hint-milliseconds",
-                "failover-emptied-master");
 
         private final String name;
         private final Address address;
