@@ -1,5 +1,6 @@
 package dev.vedette.sentinel;
 
+import dev.vedette.sentinel.decide.Timer;
 import com.hazelcast.core.HazelcastInstance;
 import dev.vedette.config.AdjustableLog;
 import dev.vedette.sentinel.act.EffectQueue;
@@ -76,7 +77,7 @@ final class RunningSentinel {
                 options.config().directory(),
                 known::nowMs,
                 () -> new NotificationScripts.Timers(
-                        known.rules().scriptMaxRuntimeMs(), known.rules().scriptRetryDelayMs()),
+                        known.rules().ms(Timer.SCRIPT_MAX_RUNTIME), known.rules().ms(Timer.SCRIPT_RETRY_DELAY)),
                 reports::script);
         SentinelServer clients = new SentinelServer(
                 vertx,

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.decide;
 
+import java.time.ZoneOffset;
 import dev.vedette.sentinel.decide.Failover.State;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -86,7 +87,7 @@ final class Election {
 
     /** Returns how long a candidate waits for votes. */
     static long electionMs(StepContext t, Master master) {
-        return Math.min(t.rules.electionTimeoutMs(), master.settings().failoverTimeoutMs());
+        return Math.min(t.rules.ms(Timer.ELECTION_TIMEOUT), master.settings().failoverTimeoutMs());
     }
 
     /** Processes a ballot from the Hazelcast map. A sentinel's vote for itself also requests votes from the others. */
@@ -149,7 +150,7 @@ final class Election {
                 && master.node().link().pingError() != null) {
             // The master may have recovered together with its replicas, as when they share a disk. Wait for its next
             // reply.
-            return master.with(failover.blockedReasons(null).notBefore(t.now() + t.rules.pingPeriodMs()));
+            return master.with(failover.blockedReasons(null).notBefore(t.now() + t.rules.ms(Timer.PING_PERIOD)));
         }
         if (reasons == null) {
             return start(t, master, false);
@@ -189,7 +190,7 @@ final class Election {
             return master;
         }
         String date = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ROOT)
-                .withZone(t.rules.zone())
+                .withZone(ZoneOffset.UTC)
                 .format(Instant.ofEpochMilli(t.at.wallMs() + delayMs));
         t.log("Next failover delay: I will not start a failover before " + date);
         return master.with(failover.logged());

@@ -78,7 +78,7 @@ final class FailoverSteps {
             return masterIsBack(t, master);
         }
         Failover failover = master.failover();
-        boolean mayWait = master.quorum() == null && t.at.since(failover.stateSinceMs()) <= t.rules.pingPeriodMs();
+        boolean mayWait = master.quorum() == null && t.at.since(failover.stateSinceMs()) <= t.rules.ms(Timer.PING_PERIOD);
         String reasons = FailoverViability.reasonsAgainstAll(t, master);
         if (mayWait && !Selection.complete(t, master, failover.stateSinceMs()) && reasons == null) {
             return master;
@@ -274,7 +274,7 @@ final class FailoverSteps {
         for (int i = 0; i < master.replicas().size(); i++) {
             Replica replica = master.replicas().at(i);
             if (replica.reconf() == Reconf.SENT
-                    && t.at.since(replica.reconfSinceMs()) > t.rules.slaveReconfTimeoutMs()) {
+                    && t.at.since(replica.reconfSinceMs()) > t.rules.ms(Timer.SLAVE_RECONF_TIMEOUT)) {
                 // Reconciliation reconfigures this replica later.
                 t.note("-slave-reconf-sent-timeout", master, replica);
                 master = master.with(replica.with(Reconf.DONE, t.now()));

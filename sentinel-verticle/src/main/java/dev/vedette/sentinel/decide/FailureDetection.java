@@ -53,7 +53,7 @@ final class FailureDetection {
         long downAfterMs = master.settings().downAfterMs();
         boolean silent = isSilent(t, master, node.link());
         boolean turnedReplica = node.role() == Info.Role.REPLICA
-                && t.at.since(node.roleSinceMs()) > downAfterMs + 2 * t.rules.infoPeriodMs();
+                && t.at.since(node.roleSinceMs()) > downAfterMs + 2 * t.rules.ms(Timer.INFO_PERIOD);
         boolean rebooting = master.rebootSinceMs() != NEVER
                 && t.at.since(master.rebootSinceMs()) > master.settings().rebootDownAfterMs();
         boolean withoutData =
@@ -147,7 +147,7 @@ final class FailureDetection {
     }
 
     private static long reportTtlMs(StepContext t) {
-        return REPORT_TTL_PERIODS * t.rules.askPeriodMs();
+        return REPORT_TTL_PERIODS * t.rules.ms(Timer.ASK_PERIOD);
     }
 
     // ------------------------------------------------------------------ querying other sentinels
@@ -163,7 +163,7 @@ final class FailureDetection {
                 t,
                 before,
                 sentinel -> all
-                        || t.at.since(Math.max(sentinel.answeredMs(), sentinel.askedMs())) >= t.rules.askPeriodMs());
+                        || t.at.since(Math.max(sentinel.answeredMs(), sentinel.askedMs())) >= t.rules.ms(Timer.ASK_PERIOD));
     }
 
     private static Master ask(StepContext t, Master before, Predicate<KnownSentinel> due) {
@@ -259,7 +259,7 @@ final class FailureDetection {
         return node.role() == Info.Role.MASTER
                 && !node.health().down()
                 && !master.down().down()
-                && t.at.since(node.infoMs()) < 2 * t.rules.infoPeriodMs();
+                && t.at.since(node.infoMs()) < 2 * t.rules.ms(Timer.INFO_PERIOD);
     }
 
     /** Returns true if the sentinel with this run ID is SDOWN; false if it is unknown. */

@@ -42,7 +42,7 @@ public record MasterSettings(
 
     /** Returns the default settings with the given quorum. */
     public static MasterSettings defaults(Rules rules, int quorum) {
-        return of(quorum, rules.defaultDownAfterMs(), rules.defaultFailoverTimeoutMs(), 1);
+        return of(quorum, rules.ms(Timer.DEFAULT_DOWN_AFTER), rules.ms(Timer.DEFAULT_FAILOVER_TIMEOUT), 1);
     }
 
     /** Returns settings with these values and defaults for all other options. */

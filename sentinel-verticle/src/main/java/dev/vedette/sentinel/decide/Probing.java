@@ -66,8 +66,8 @@ final class Probing {
         }
         for (int i = 0; i < master.sentinels().size(); i++) {
             KnownSentinel sentinel = master.sentinels().at(i);
-            if (t.at.since(sentinel.helloMs()) > t.rules.publishPeriodMs()
-                    && t.at.since(sentinel.helloAskedMs()) >= t.rules.pingPeriodMs()) {
+            if (t.at.since(sentinel.helloMs()) > t.rules.ms(Timer.PUBLISH_PERIOD)
+                    && t.at.since(sentinel.helloAskedMs()) >= t.rules.ms(Timer.PING_PERIOD)) {
                 master = sendHello(t, master, sentinel);
             }
         }
@@ -76,11 +76,11 @@ final class Probing {
 
     private static long masterInfoPeriod(StepContext t, Master master) {
         boolean odd = master.node().role() != Info.Role.MASTER || master.restart() != null;
-        return odd ? Math.min(URGENT_INFO_MS, t.rules.infoPeriodMs()) : t.rules.infoPeriodMs();
+        return odd ? Math.min(URGENT_INFO_MS, t.rules.ms(Timer.INFO_PERIOD)) : t.rules.ms(Timer.INFO_PERIOD);
     }
 
     private static long replicaInfoPeriod(StepContext t, Master master, Replica replica) {
-        long normal = t.rules.infoPeriodMs();
+        long normal = t.rules.ms(Timer.INFO_PERIOD);
         if (replica.reconf() == Reconf.PROMOTED
                 || replica.reconf() == Reconf.SENT
                 || replica.reconf() == Reconf.IN_PROGRESS) {
@@ -109,13 +109,13 @@ final class Probing {
             return node;
         }
         if (t.at.since(node.infoMs()) > infoPeriodMs
-                && t.at.since(node.infoAskedMs()) >= Math.min(infoPeriodMs, t.rules.pingPeriodMs())) {
+                && t.at.since(node.infoAskedMs()) >= Math.min(infoPeriodMs, t.rules.ms(Timer.PING_PERIOD))) {
             boolean awaited = infoPeriodMs == EAGER_INFO_MS;
             t.act(new Effect.SendInfo(id, awaited));
             node = node.infoAsked(t.now());
         }
-        if (t.at.since(node.helloMs()) > t.rules.publishPeriodMs()
-                && t.at.since(node.helloAskedMs()) >= t.rules.pingPeriodMs()) {
+        if (t.at.since(node.helloMs()) > t.rules.ms(Timer.PUBLISH_PERIOD)
+                && t.at.since(node.helloAskedMs()) >= t.rules.ms(Timer.PING_PERIOD)) {
             t.act(new Effect.PublishHello(id, hello(t, master)));
             node = node.helloAsked(t.now());
         }
@@ -142,7 +142,7 @@ final class Probing {
 
     /** Returns the reconnect interval. It starts short, to detect quick restarts, and grows to the PING period. */
     private static long reconnectPeriodMs(StepContext t, Link link) {
-        return Math.min(t.rules.pingPeriodMs(), link.silentMs(t.now()) / RECONNECTS_PER_SILENCE);
+        return Math.min(t.rules.ms(Timer.PING_PERIOD), link.silentMs(t.now()) / RECONNECTS_PER_SILENCE);
     }
 
     private static Link open(StepContext t, Link link, LinkId id, Address address, Channel channel) {
@@ -153,7 +153,7 @@ final class Probing {
     /** Closes connections that are unresponsive or take too long to open, even if TCP reports no error. */
     private static Link closeUnresponsive(StepContext t, Link before, LinkId id, long downAfterMs) {
         Link link = before;
-        boolean patient = t.rules.minLinkReconnectPeriodMs() >= t.at.since(link.commandSinceMs());
+        boolean patient = t.rules.ms(Timer.MIN_LINK_RECONNECT_PERIOD) >= t.at.since(link.commandSinceMs());
         if (link.command() == ConnectionState.OPEN
                 && !patient
                 && link.unansweredPingMs() != NEVER
@@ -162,8 +162,8 @@ final class Probing {
             link = close(t, link, id, Channel.COMMAND);
         }
         if (link.pubsub() == ConnectionState.OPEN
-                && t.at.since(link.pubsubSinceMs()) > t.rules.minLinkReconnectPeriodMs()
-                && t.at.since(link.pubsubHeardMs()) > 3 * t.rules.publishPeriodMs()) {
+                && t.at.since(link.pubsubSinceMs()) > t.rules.ms(Timer.MIN_LINK_RECONNECT_PERIOD)
+                && t.at.since(link.pubsubHeardMs()) > 3 * t.rules.ms(Timer.PUBLISH_PERIOD)) {
             link = close(t, link, id, Channel.PUBSUB);
         }
         if (link.command() == ConnectionState.OPENING && t.at.since(link.commandSinceMs()) > CONNECT_TIMEOUT_MS) {
@@ -188,7 +188,7 @@ final class Probing {
     }
 
     private static Link ping(StepContext t, Link link, LinkId id, long downAfterMs) {
-        long periodMs = Math.min(t.rules.pingPeriodMs(), Math.max(Rules.TICK_MS, downAfterMs / PINGS_PER_DOWN_AFTER));
+        long periodMs = Math.min(t.rules.ms(Timer.PING_PERIOD), Math.max(Rules.TICK_MS, downAfterMs / PINGS_PER_DOWN_AFTER));
         if (!link.connected() || t.at.since(link.pongMs()) <= periodMs || t.at.since(link.pingMs()) <= periodMs / 2) {
             return link;
         }

@@ -74,7 +74,7 @@ final class Reconciliation {
     }
 
     private static Master claimsToBeMaster(StepContext t, Master master, Replica replica) {
-        long waitMs = 4 * t.rules.publishPeriodMs();
+        long waitMs = 4 * t.rules.ms(Timer.PUBLISH_PERIOD);
         boolean deposed = replica.address().equals(master.deposed());
         long claimedMs = t.at.since(replica.node().roleSinceMs());
         if (claimedMs < Election.staggerMs(t, master)) {
@@ -97,7 +97,7 @@ final class Reconciliation {
         // A replica whose link is up may be following a valid new master. If its link is down, wait less.
         long waitMs = master.settings().failoverTimeoutMs();
         if (!replica.reported().linkUp()) {
-            waitMs = Math.min(waitMs, 4 * t.rules.publishPeriodMs());
+            waitMs = Math.min(waitMs, 4 * t.rules.ms(Timer.PUBLISH_PERIOD));
         }
         waitMs += Election.staggerMs(t, master);
         if (!upFor(t, replica, waitMs) || t.at.since(replica.reported().masterSinceMs()) <= waitMs) {
@@ -125,7 +125,7 @@ final class Reconciliation {
         }
         int sure = 1;
         for (KnownSentinel sentinel : master.sentinels()) {
-            if (t.at.since(sentinel.heardMs()) <= 3 * t.rules.publishPeriodMs()
+            if (t.at.since(sentinel.heardMs()) <= 3 * t.rules.ms(Timer.PUBLISH_PERIOD)
                     && sentinel.heardCurrentEpoch() <= master.configEpoch()) {
                 sure++;
             }

@@ -27,7 +27,7 @@ final class Selection {
         DataNode node = replica.node();
         return !node.health().down()
                 && node.link().connected()
-                && t.at.since(node.link().availableMs()) <= 5 * t.rules.pingPeriodMs()
+                && t.at.since(node.link().availableMs()) <= 5 * t.rules.ms(Timer.PING_PERIOD)
                 && FailoverViability.reasonAgainst(t, master, replica) == null;
     }
 
@@ -87,7 +87,7 @@ final class Selection {
 
     private static boolean isKnown(StepContext t, Master master, Replica replica) {
         boolean down = master.node().health().down();
-        long infoAgeMs = down ? 5 * t.rules.pingPeriodMs() : 3 * t.rules.infoPeriodMs();
+        long infoAgeMs = down ? 5 * t.rules.ms(Timer.PING_PERIOD) : 3 * t.rules.ms(Timer.INFO_PERIOD);
         return t.at.since(replica.node().infoMs()) <= infoAgeMs;
     }
 

@@ -97,7 +97,7 @@ final class Switch {
         int forOther = 0;
         for (KnownSentinel sentinel : master.sentinels()) {
             if (sentinel.heardConfigEpoch() == master.configEpoch()
-                    && t.at.since(sentinel.heardMs()) <= 3 * t.rules.publishPeriodMs()) {
+                    && t.at.since(sentinel.heardMs()) <= 3 * t.rules.ms(Timer.PUBLISH_PERIOD)) {
                 forMine += mine.equals(sentinel.heardAddress()) ? 1 : 0;
                 forOther += other.equals(sentinel.heardAddress()) ? 1 : 0;
             }

@@ -26,12 +26,12 @@ final class Tilt {
             return;
         }
         long gap = t.at.since(state.tickMs());
-        if (gap >= 0 && gap <= Math.min(t.rules.tiltTriggerMs(), Rules.TICK_MS + LATE_TICK_MS)) {
+        if (gap >= 0 && gap <= Math.min(t.rules.ms(Timer.TILT_TRIGGER), Rules.TICK_MS + LATE_TICK_MS)) {
             return;
         }
         excludePauseFromAll(t, Math.max(0, gap));
         t.state = t.state.ticked(t.now());
-        if (gap < 0 || gap > t.rules.tiltTriggerMs()) {
+        if (gap < 0 || gap > t.rules.ms(Timer.TILT_TRIGGER)) {
             t.state = t.state.tilted(true, t.now());
             t.report("+tilt", "#tilt mode entered");
         }
@@ -58,7 +58,7 @@ final class Tilt {
     }
 
     static void leaveIfOver(StepContext t) {
-        if (t.state.tilt() && t.at.since(t.state.tiltSinceMs()) >= t.rules.tiltPeriodMs()) {
+        if (t.state.tilt() && t.at.since(t.state.tiltSinceMs()) >= t.rules.ms(Timer.TILT_PERIOD)) {
             t.state = t.state.tilted(false, Moment.NEVER);
             t.report("-tilt", "#tilt mode exited");
         }

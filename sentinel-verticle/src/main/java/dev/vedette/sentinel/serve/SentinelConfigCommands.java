@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.sentinel.decide.Timer;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.config.Directives;
 import dev.vedette.config.ParsedValue;
@@ -146,21 +147,6 @@ final class SentinelConfigCommands {
     }
 
     private void showTimers(SentinelCall call) {
-        Rules rules = access.rules();
-        call.answer(new ReplyValues.Fields()
-                .put("INFO-PERIOD", rules.infoPeriodMs())
-                .put("PING-PERIOD", rules.pingPeriodMs())
-                .put("ASK-PERIOD", rules.askPeriodMs())
-                .put("PUBLISH-PERIOD", rules.publishPeriodMs())
-                .put("DEFAULT-DOWN-AFTER", rules.defaultDownAfterMs())
-                .put("DEFAULT-FAILOVER-TIMEOUT", rules.defaultFailoverTimeoutMs())
-                .put("TILT-TRIGGER", rules.tiltTriggerMs())
-                .put("TILT-PERIOD", rules.tiltPeriodMs())
-                .put("SLAVE-RECONF-TIMEOUT", rules.slaveReconfTimeoutMs())
-                .put("MIN-LINK-RECONNECT-PERIOD", rules.minLinkReconnectPeriodMs())
-                .put("ELECTION-TIMEOUT", rules.electionTimeoutMs())
-                .put("SCRIPT-MAX-RUNTIME", rules.scriptMaxRuntimeMs())
-                .put("SCRIPT-RETRY-DELAY", rules.scriptRetryDelayMs())
-                .build());
+        ReplyValues.Fields fields = new ReplyValues.Fields(); for (Timer timer : Timer.values()) { fields.put(timer.parameter(), access.rules().ms(timer)); } call.answer(fields.build());
     }
 }
