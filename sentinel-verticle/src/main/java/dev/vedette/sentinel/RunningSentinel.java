@@ -1,12 +1,12 @@
 package dev.vedette.sentinel;
 
-import dev.vedette.sentinel.decide.Timer;
 import com.hazelcast.core.HazelcastInstance;
 import dev.vedette.config.AdjustableLog;
 import dev.vedette.sentinel.act.EffectQueue;
 import dev.vedette.sentinel.act.NotificationScripts;
 import dev.vedette.sentinel.act.Reports;
 import dev.vedette.sentinel.decide.Event;
+import dev.vedette.sentinel.decide.Timer;
 import dev.vedette.sentinel.observe.HostResolver;
 import dev.vedette.sentinel.observe.Links;
 import dev.vedette.sentinel.quorum.Environment;
@@ -77,7 +77,8 @@ final class RunningSentinel {
                 options.config().directory(),
                 known::nowMs,
                 () -> new NotificationScripts.Timers(
-                        known.rules().ms(Timer.SCRIPT_MAX_RUNTIME), known.rules().ms(Timer.SCRIPT_RETRY_DELAY)),
+                        known.rules().ms(Timer.SCRIPT_MAX_RUNTIME),
+                        known.rules().ms(Timer.SCRIPT_RETRY_DELAY)),
                 reports::script);
         SentinelServer clients = new SentinelServer(
                 vertx,

@@ -1,16 +1,15 @@
 package dev.vedette.json;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import com.fasterxml.jackson.dataformat.cbor.CBORParser;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 
 /**
  * Parses the JSON subset of CBOR (RFC 8949) with little-endian typed arrays (RFC 8746), as in the dumps of Redis 8.8, with
@@ -24,55 +23,80 @@ final class CborParser {
     private static final int TAG_BFLOAT16 = 65536;
 
     private static final CBORFactory FACTORY = CBORFactory.builder()
-.enable(CBORParser.Feature.READ_UNDEFINED_AS_EMBEDDED_OBJECT).enable(CBORParser.Feature.READ_SIMPLE_VALUE_AS_EMBEDDED_OBJECT)
-.disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).streamReadConstraints(TextParser.UNLIMITED_LENGTHS).build();
+            .enable(CBORParser.Feature.READ_UNDEFINED_AS_EMBEDDED_OBJECT)
+            .enable(CBORParser.Feature.READ_SIMPLE_VALUE_AS_EMBEDDED_OBJECT)
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(TextParser.UNLIMITED_LENGTHS)
+            .build();
 
-private final byte[] bytes;
-private final CBORParser in;
+    private final byte[] bytes;
+    private final CBORParser in;
     private final CanonicalWriter out;
 
     private CborParser(byte[] bytes, CBORParser in, Budget budget) {
-        this.bytes = bytes; this.in = in;
+        this.bytes = bytes;
+        this.in = in;
         out = new CanonicalWriter(bytes.length, budget);
     }
 
     static Node parse(byte[] bytes, Budget budget) {
-        try (CBORParser in = FACTORY.createParser(bytes)) { return new CborParser(bytes, in, budget).document(); }
-catch (IOException malformed) { throw new Refusal("invalid CBOR: " + String.valueOf(malformed.getMessage()).replace('\n', ' ')); } }
+        try (CBORParser in = FACTORY.createParser(bytes)) {
+            return new CborParser(bytes, in, budget).document();
+        } catch (IOException malformed) {
+            throw new Refusal(
+                    "invalid CBOR: " + String.valueOf(malformed.getMessage()).replace('\n', ' '));
+        }
+    }
 
-private Node document() throws IOException {
-do { copyToken(); } while (out.depth() > 0);
-if (position() != bytes.length) { throw invalid("trailing bytes"); }
-return out.finish().node();
-}
+    private Node document() throws IOException {
+        do {
+            copyToken();
+        } while (out.depth() > 0);
+        if (position() != bytes.length) {
+            throw invalid("trailing bytes");
+        }
+        return out.finish().node();
+    }
 
     private void copyToken() throws IOException {
-int start = position();
-JsonToken token = in.nextToken();
-if (token == null) { throw invalid("a truncated item"); }
-if (token != JsonToken.FIELD_NAME && !token.isStructEnd() && majorType(start) == TAG) { typedArray(); return; }
-switch (token) {
-case START_OBJECT, START_ARRAY -> {
-// Jackson takes a count of 2^31 or more for an indefinite length.
-if (!in.getParsingContext().hasExpectedLength() && (bytes[start] & 0x1f) != INDEFINITE) { throw invalid("a length beyond the end"); }
-out.open(token == JsonToken.START_OBJECT); }
-case END_OBJECT, END_ARRAY -> out.close(token == JsonToken.END_OBJECT);
-case FIELD_NAME -> { CharBuffer name = text(start); out.name(name.array(), 0, name.limit()); }
-case VALUE_STRING -> { CharBuffer text = text(start); out.string(text.array(), 0, text.limit()); }
-case VALUE_NUMBER_INT -> out.scalar(TextParser.normalize(in));
-// An encoder uses a narrow form for any double that it represents exactly.
-case VALUE_NUMBER_FLOAT -> out.scalar(FloatType.FP64.format(in.getDoubleValue()));
-case VALUE_TRUE -> out.scalar(Packed.TRUE);
-case VALUE_FALSE -> out.scalar(Packed.FALSE);
-case VALUE_NULL -> out.scalar(Packed.NULL);
-default -> throw invalid("an item that JSON cannot represent");
-}
-}
+        int start = position();
+        JsonToken token = in.nextToken();
+        if (token == null) {
+            throw invalid("a truncated item");
+        }
+        if (token != JsonToken.FIELD_NAME && !token.isStructEnd() && majorType(start) == TAG) {
+            typedArray();
+            return;
+        }
+        switch (token) {
+            case START_OBJECT, START_ARRAY -> {
+                // Jackson takes a count of 2^31 or more for an indefinite length.
+                if (!in.getParsingContext().hasExpectedLength() && (bytes[start] & 0x1f) != INDEFINITE) {
+                    throw invalid("a length beyond the end");
+                }
+                out.open(token == JsonToken.START_OBJECT);
+            }
+            case END_OBJECT, END_ARRAY -> out.close(token == JsonToken.END_OBJECT);
+            case FIELD_NAME -> {
+                CharBuffer name = text(start);
+                out.name(name.array(), 0, name.limit());
+            }
+            case VALUE_STRING -> {
+                CharBuffer text = text(start);
+                out.string(text.array(), 0, text.limit());
+            }
+            case VALUE_NUMBER_INT -> out.scalar(TextParser.normalize(in));
+            // An encoder uses a narrow form for any double that it represents exactly.
+            case VALUE_NUMBER_FLOAT -> out.scalar(FloatType.FP64.format(in.getDoubleValue()));
+            case VALUE_TRUE -> out.scalar(Packed.TRUE);
+            case VALUE_FALSE -> out.scalar(Packed.FALSE);
+            case VALUE_NULL -> out.scalar(Packed.NULL);
+            default -> throw invalid("an item that JSON cannot represent");
+        }
+    }
 
-
-
-
-    private void typedArray() throws IOException { int tag = in.getCurrentTag();
+    private void typedArray() throws IOException {
+        int tag = in.getCurrentTag();
         int width = switch (tag) {
             case 64, 68, 72 -> 1;
             case 69, 77, 84, TAG_BFLOAT16 -> 2;
@@ -80,8 +104,10 @@ default -> throw invalid("an item that JSON cannot represent");
             case 71, 79, 86 -> 8;
             default -> throw Refusal.unsupported("unknown CBOR tag");
         };
-        if (in.getCurrentTags().size() != 1 || !(in.getEmbeddedObject() instanceof byte[] content)) { throw invalid("a typed array without a byte string"); }
-ByteBuffer elements = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
+        if (in.getCurrentTags().size() != 1 || !(in.getEmbeddedObject() instanceof byte[] content)) {
+            throw invalid("a typed array without a byte string");
+        }
+        ByteBuffer elements = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
         if (elements.remaining() % width != 0) {
             throw invalid("a typed array with a partial element");
         }
@@ -109,22 +135,24 @@ ByteBuffer elements = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
         };
     }
 
-/** Decodes the current string from its bytes, because Jackson accepts some invalid UTF-8. */
-private CharBuffer text(int start) throws IOException {
-int lengthCode = bytes[start] & 0x1f;
-if (majorType(start) != TEXT || lengthCode == INDEFINITE) { throw invalid("expected a string of definite length"); }
-in.finishToken();
-int from = start + 1 + (lengthCode < 24 ? 0 : 1 << (lengthCode - 24));
-return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, position() - from));
-}
+    /** Decodes the current string from its bytes, because Jackson accepts some invalid UTF-8. */
+    private CharBuffer text(int start) throws IOException {
+        int lengthCode = bytes[start] & 0x1f;
+        if (majorType(start) != TEXT || lengthCode == INDEFINITE) {
+            throw invalid("expected a string of definite length");
+        }
+        in.finishToken();
+        int from = start + 1 + (lengthCode < 24 ? 0 : 1 << (lengthCode - 24));
+        return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, position() - from));
+    }
 
-private int majorType(int offset) { return (bytes[offset] & 0xff) >> 5; }
+    private int majorType(int offset) {
+        return (bytes[offset] & 0xff) >> 5;
+    }
 
-private int position() { return (int) in.currentLocation().getByteOffset(); }
-
-
-
-
+    private int position() {
+        return (int) in.currentLocation().getByteOffset();
+    }
 
     private Refusal invalid(String found) {
         return new Refusal("invalid CBOR at offset " + position() + ": " + found);

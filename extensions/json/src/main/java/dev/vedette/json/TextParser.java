@@ -29,13 +29,13 @@ final class TextParser {
     private static final int NUMBER_LENGTH_MAX = 1000;
 
     /** {@link Budget} limits the whole document instead. */
-static final StreamReadConstraints UNLIMITED_LENGTHS = StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .maxNameLength(Integer.MAX_VALUE)
-                    .maxNumberLength(Integer.MAX_VALUE)
-                    .build();
+    static final StreamReadConstraints UNLIMITED_LENGTHS = StreamReadConstraints.builder()
+            .maxStringLength(Integer.MAX_VALUE)
+            .maxNameLength(Integer.MAX_VALUE)
+            .maxNumberLength(Integer.MAX_VALUE)
+            .build();
 
-/** Clients choose the member names, so a table of names that is shared between parsers would be copied constantly. */
+    /** Clients choose the member names, so a table of names that is shared between parsers would be copied constantly. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
@@ -123,7 +123,7 @@ static final StreamReadConstraints UNLIMITED_LENGTHS = StreamReadConstraints.bui
     }
 
     /** Returns the canonical text of the current number. */
-static Packed normalize(JsonParser parser) throws IOException {
+    static Packed normalize(JsonParser parser) throws IOException {
         if (parser.getTextLength() <= NUMBER_LENGTH_MAX) {
             String text = parser.getText();
             if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT && !text.equals("-0")) {

@@ -70,7 +70,7 @@ class StoredJsonTest {
                 "821bffffffffffffffff3b7fffffffffffffff | [18446744073709551615,-9223372036854775808]",
                 "83f93e00fa47c35000fb3ff199999999999a | [1.5,100000.0,1.1]",
                 "3bffffffffffffffff | -1.8446744073709552e19",
-"d8404201ff | [1,255]",
+                "d8404201ff | [1,255]",
                 "d84d44feff0001 | [-2,256]",
                 "d85442662e | [0.1]",
                 "d85544cdcccc3d | [0.1]",
@@ -83,10 +83,25 @@ class StoredJsonTest {
     }
 
     @ParameterizedTest
-@CsvSource({"'', empty", "8201, truncated", "0101, trailing item", "f7, undefined", "e1, simple value", "4101, byte string", "a10101, integer name", "62c080, overlong UTF-8", "a164f020202001, invalid UTF-8 in a name", "d84001, typed array without bytes", "d8405a7fffffff00, length beyond the end", "9affffffff01ff, count beyond the end"})
-void cborThatIsNotJsonIsRefused(String hex, String fault) { assertEquals(new Reply.Error("ERR Bad data format"), restore(payload(4, HEX.parseHex(hex))), fault); }
+    @CsvSource({
+        "'', empty",
+        "8201, truncated",
+        "0101, trailing item",
+        "f7, undefined",
+        "e1, simple value",
+        "4101, byte string",
+        "a10101, integer name",
+        "62c080, overlong UTF-8",
+        "a164f020202001, invalid UTF-8 in a name",
+        "d84001, typed array without bytes",
+        "d8405a7fffffff00, length beyond the end",
+        "9affffffff01ff, count beyond the end"
+    })
+    void cborThatIsNotJsonIsRefused(String hex, String fault) {
+        assertEquals(new Reply.Error("ERR Bad data format"), restore(payload(4, HEX.parseHex(hex))), fault);
+    }
 
-@Test
+    @Test
     void damagedCborIsLoadedOrRefused() {
         byte[] valid = HEX.parseHex("a36161830120f66162d85544cdcccc3d61639f62c3a9fb3ff199999999999aff");
         int refused = 0;
@@ -112,7 +127,9 @@ void cborThatIsNotJsonIsRefused(String hex, String fault) { assertEquals(new Rep
     void anUnsupportedDocumentIsKeptUnchanged() {
         List<byte[]> payloads = List.of(
                 payload(5, "1".getBytes(ISO_8859_1)),
-                payload(4, HEX.parseHex("c101")), payload(4, HEX.parseHex("c24101")), payload(4, HEX.parseHex("81".repeat(2000) + "01")),
+                payload(4, HEX.parseHex("c101")),
+                payload(4, HEX.parseHex("c24101")),
+                payload(4, HEX.parseHex("81".repeat(2000) + "01")),
                 payload(3, "\"\377\"".getBytes(ISO_8859_1)),
                 payload(3, "\"\\ud800\"".getBytes(ISO_8859_1)),
                 payload(3, "1e999".getBytes(ISO_8859_1)),

@@ -42,31 +42,6 @@ public final class Doubles {
                 + exponent;
     }
 
-    /** Formats a score as Redis 7.0 does, with C's {@code %.17g}: 0.1 becomes 0.10000000000000001. */
-    public static String general17(double value) {
-        if (!Double.isFinite(value) || value == Math.rint(value) && Math.abs(value) < 1e17) {
-            return text(value);
-        }
-        BigDecimal rounded =
-                new BigDecimal(value).round(new java.math.MathContext(17, java.math.RoundingMode.HALF_EVEN));
-        int exponent = rounded.precision() - rounded.scale() - 1;
-        if (exponent < -4 || exponent >= 17) {
-            String digits = rounded.unscaledValue().abs().toString();
-            int end = digits.length();
-            while (end > 1 && digits.charAt(end - 1) == '0') {
-                end--;
-            }
-            StringBuilder text = new StringBuilder(value < 0 ? "-" : "").append(digits.charAt(0));
-            if (end > 1) {
-                text.append('.').append(digits, 1, end);
-            }
-            text.append('e').append(exponent < 0 ? '-' : '+');
-            int size = Math.abs(exponent);
-            return text.append(size < 10 ? "0" : "").append(size).toString();
-        }
-        return rounded.stripTrailingZeros().toPlainString();
-    }
-
     /** Integers with up to this many digits, and powers of ten up to this exponent, are exact as doubles. */
     private static final int EXACT_DIGITS = 15;
 

@@ -2,23 +2,12 @@ package dev.vedette.sentinel.config;
 
 import dev.vedette.config.ConfigEditor;
 import dev.vedette.config.Directive;
-import dev.vedette.config.Directives;
 import dev.vedette.config.Syntax;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
-import dev.vedette.syntax.ByteText;
-import dev.vedette.syntax.ConfigLines;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.syntax.UnreadableTextException;
-import dev.vedette.syntax.Words;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +16,11 @@ final class ConfigRewrite {
 
     private static final Set<String> KEPT_WHERE_GIVEN = Set.of("save", "client-output-buffer-limit");
 
-private final ConfigEditor editor;
+    private final ConfigEditor editor;
 
-private ConfigRewrite(String old) throws UnreadableTextException { editor = new ConfigEditor(old, false); }
+    private ConfigRewrite(String old) throws UnreadableTextException {
+        editor = new ConfigEditor(old, false);
+    }
 
     /**
      * Returns the file's new contents.
@@ -41,12 +32,10 @@ private ConfigRewrite(String old) throws UnreadableTextException { editor = new 
         ConfigRewrite rewrite = new ConfigRewrite(old);
         rewrite.writeDirectives(config);
         rewrite.writeUsers(config);
-rewrite.editor.remove("user");
+        rewrite.editor.remove("user");
         rewrite.writeSettings(config.settings());
         return rewrite.editor.finish();
     }
-
-
 
     private void writeDirectives(SentinelConfig config) {
         config.directives().forEach((name, values) -> {
@@ -90,8 +79,10 @@ rewrite.editor.remove("user");
         sentinelIf(settings.announcePort() == 0 ? null : String.valueOf(settings.announcePort()), "announce-port");
         sentinelIf(settings.sentinelUser(), "sentinel-user");
         sentinelIf(settings.sentinelPass(), "sentinel-pass");
-        for (String option : List.of("monitor", "known-replica", "known-sentinel", "rename-command")) { editor.remove("sentinel " + option); }
-SentinelConfigReader.MASTER_OPTIONS.forEach(option -> editor.remove("sentinel " + option));
+        for (String option : List.of("monitor", "known-replica", "known-sentinel", "rename-command")) {
+            editor.remove("sentinel " + option);
+        }
+        SentinelConfigReader.MASTER_OPTIONS.forEach(option -> editor.remove("sentinel " + option));
     }
 
     private void writeMaster(SentinelSettings.Master master) {
@@ -161,6 +152,4 @@ SentinelConfigReader.MASTER_OPTIONS.forEach(option -> editor.remove("sentinel " 
     private static String yesNo(boolean value) {
         return value ? "yes" : "no";
     }
-
-
 }

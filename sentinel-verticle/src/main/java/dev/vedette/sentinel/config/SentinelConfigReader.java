@@ -63,24 +63,23 @@ public final class SentinelConfigReader {
             "resolve-hostnames",
             "announce-hostnames");
 
-    
-/** The per-master options that take one value. */
-        static final Set<String> MASTER_OPTIONS = Set.of(
-                "down-after-milliseconds",
-                "failover-timeout",
-                "parallel-syncs",
-                "notification-script",
-                "client-reconfig-script",
-                "auth-pass",
-                "auth-user",
-                "config-epoch",
-                "leader-epoch",
-                "master-reboot-down-after-period",
-                "primary-reboot-down-after-period",
-                "down-after-hint-milliseconds",
-                "failover-emptied-master");
+    /** The per-master options that take one value. */
+    static final Set<String> MASTER_OPTIONS = Set.of(
+            "down-after-milliseconds",
+            "failover-timeout",
+            "parallel-syncs",
+            "notification-script",
+            "client-reconfig-script",
+            "auth-pass",
+            "auth-user",
+            "config-epoch",
+            "leader-epoch",
+            "master-reboot-down-after-period",
+            "primary-reboot-down-after-period",
+            "down-after-hint-milliseconds",
+            "failover-emptied-master");
 
-private static final String NO_SUCH_MASTER = "No such master with specified name.";
+    private static final String NO_SUCH_MASTER = "No such master with specified name.";
     private static final int RUN_ID_LENGTH = 40;
     private static final int INCLUDE_DEPTH_MAX = 64;
 
@@ -494,7 +493,6 @@ private static final String NO_SUCH_MASTER = "No such master with specified name
 
     /** Collects one master's options during parsing. */
     private final class MasterDraft {
-
 
         private final String name;
         private final Address address;

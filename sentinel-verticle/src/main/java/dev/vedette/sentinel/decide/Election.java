@@ -1,8 +1,8 @@
 package dev.vedette.sentinel.decide;
 
-import java.time.ZoneOffset;
 import dev.vedette.sentinel.decide.Failover.State;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 

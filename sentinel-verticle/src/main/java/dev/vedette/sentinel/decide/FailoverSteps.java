@@ -78,7 +78,8 @@ final class FailoverSteps {
             return masterIsBack(t, master);
         }
         Failover failover = master.failover();
-        boolean mayWait = master.quorum() == null && t.at.since(failover.stateSinceMs()) <= t.rules.ms(Timer.PING_PERIOD);
+        boolean mayWait =
+                master.quorum() == null && t.at.since(failover.stateSinceMs()) <= t.rules.ms(Timer.PING_PERIOD);
         String reasons = FailoverViability.reasonsAgainstAll(t, master);
         if (mayWait && !Selection.complete(t, master, failover.stateSinceMs()) && reasons == null) {
             return master;

@@ -163,7 +163,8 @@ final class FailureDetection {
                 t,
                 before,
                 sentinel -> all
-                        || t.at.since(Math.max(sentinel.answeredMs(), sentinel.askedMs())) >= t.rules.ms(Timer.ASK_PERIOD));
+                        || t.at.since(Math.max(sentinel.answeredMs(), sentinel.askedMs()))
+                                >= t.rules.ms(Timer.ASK_PERIOD));
     }
 
     private static Master ask(StepContext t, Master before, Predicate<KnownSentinel> due) {

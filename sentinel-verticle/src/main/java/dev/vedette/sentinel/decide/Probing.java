@@ -188,7 +188,8 @@ final class Probing {
     }
 
     private static Link ping(StepContext t, Link link, LinkId id, long downAfterMs) {
-        long periodMs = Math.min(t.rules.ms(Timer.PING_PERIOD), Math.max(Rules.TICK_MS, downAfterMs / PINGS_PER_DOWN_AFTER));
+        long periodMs =
+                Math.min(t.rules.ms(Timer.PING_PERIOD), Math.max(Rules.TICK_MS, downAfterMs / PINGS_PER_DOWN_AFTER));
         if (!link.connected() || t.at.since(link.pongMs()) <= periodMs || t.at.since(link.pingMs()) <= periodMs / 2) {
             return link;
         }

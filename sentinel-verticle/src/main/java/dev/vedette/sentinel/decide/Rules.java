@@ -2,9 +2,6 @@ package dev.vedette.sentinel.decide;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param announceHostnames the announce-hostnames option
  */
 public record Rules(
-        Map<Timer, Long> changedTimers,
-        @Nullable String announceIp,
-        int announcePort,
-        boolean announceHostnames) {
+        Map<Timer, Long> changedTimers, @Nullable String announceIp, int announcePort, boolean announceHostnames) {
 
     /** The maximum interval between ticks. The actual interval is randomized to desynchronize the sentinels. */
     public static final long TICK_MS = 100;
@@ -30,10 +24,14 @@ public record Rules(
 
     /** Returns the default rules with the given announced port. */
     public static Rules defaults(int announcePort) {
-        return new Rules(Map.of(), null, announcePort, false); }
+        return new Rules(Map.of(), null, announcePort, false);
+    }
 
-/** Returns the value of a timer. */
-public long ms(Timer timer) { Long changed = changedTimers.get(timer); return changed == null ? timer.defaultMs : changed; }
+    /** Returns the value of a timer. */
+    public long ms(Timer timer) {
+        Long changed = changedTimers.get(timer);
+        return changed == null ? timer.defaultMs : changed;
+    }
 
     /**
      * Returns a copy with one timer changed.
@@ -43,10 +41,15 @@ public long ms(Timer timer) { Long changed = changedTimers.get(timer); return ch
      * @return null if no timer has this name
      */
     public @Nullable Rules withTimer(String parameter, long ms) {
-        for (Timer timer : Timer.values()) { if (timer.parameter().equalsIgnoreCase(parameter)) { Map<Timer, Long> changed = new HashMap<>(changedTimers); changed.put(timer, ms); return new Rules(Map.copyOf(changed), announceIp, announcePort, announceHostnames); } } return null;
+        for (Timer timer : Timer.values()) {
+            if (timer.parameter().equalsIgnoreCase(parameter)) {
+                Map<Timer, Long> changed = new HashMap<>(changedTimers);
+                changed.put(timer, ms);
+                return new Rules(Map.copyOf(changed), announceIp, announcePort, announceHostnames);
+            }
+        }
+        return null;
     }
-
-
 
     /** Returns a copy with new values for announce-ip, announce-port and announce-hostnames. */
     public Rules announcing(@Nullable String ip, int port, boolean hostnames) {

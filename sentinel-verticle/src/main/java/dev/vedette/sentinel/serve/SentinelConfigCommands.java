@@ -1,12 +1,12 @@
 package dev.vedette.sentinel.serve;
 
-import dev.vedette.sentinel.decide.Timer;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.config.Directives;
 import dev.vedette.config.ParsedValue;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Rules;
+import dev.vedette.sentinel.decide.Timer;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
 import java.util.HashMap;
@@ -147,6 +147,10 @@ final class SentinelConfigCommands {
     }
 
     private void showTimers(SentinelCall call) {
-        ReplyValues.Fields fields = new ReplyValues.Fields(); for (Timer timer : Timer.values()) { fields.put(timer.parameter(), access.rules().ms(timer)); } call.answer(fields.build());
+        ReplyValues.Fields fields = new ReplyValues.Fields();
+        for (Timer timer : Timer.values()) {
+            fields.put(timer.parameter(), access.rules().ms(timer));
+        }
+        call.answer(fields.build());
     }
 }

@@ -5,24 +5,14 @@ import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
 import dev.vedette.config.Syntax.RewriteLine;
 import dev.vedette.file.ConfigurationFile;
-import dev.vedette.syntax.ByteText;
-import dev.vedette.syntax.ConfigLines;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.syntax.UnreadableTextException;
-import dev.vedette.syntax.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class ConfigRewriter {
 
+    private final ConfigEditor editor;
+    private final boolean forcing;
 
-
-private final ConfigEditor editor;
-private final boolean forcing;
-
-private ConfigRewriter(String oldText, boolean forcing) throws UnreadableTextException { this.editor = new ConfigEditor(oldText, true); this.forcing = forcing; }
+    private ConfigRewriter(String oldText, boolean forcing) throws UnreadableTextException {
+        this.editor = new ConfigEditor(oldText, true);
+        this.forcing = forcing;
+    }
 
     /**
      * Rewrites a node's configuration file.
@@ -61,7 +52,11 @@ private ConfigRewriter(String oldText, boolean forcing) throws UnreadableTextExc
         write(config, accounts, true);
     }
 
-    private static void write(ServerConfig config, List<String> accounts, boolean forcing) throws IOException { Path path = config.file(); if (path == null) { throw new IllegalStateException("The server is running without a config file"); }
+    private static void write(ServerConfig config, List<String> accounts, boolean forcing) throws IOException {
+        Path path = config.file();
+        if (path == null) {
+            throw new IllegalStateException("The server is running without a config file");
+        }
         ConfigurationFile file = new ConfigurationFile(path);
         String old = Files.exists(path) ? new String(file.read(), StandardCharsets.ISO_8859_1) : "";
         file.write(rewritten(old, config, accounts, forcing).getBytes(StandardCharsets.ISO_8859_1));
@@ -88,9 +83,9 @@ private ConfigRewriter(String oldText, boolean forcing) throws UnreadableTextExc
                 rewriter.editor.put("user", "user " + quoted(account), true);
             }
         }
-        rewriter.editor.remove("user"); return rewriter.editor.finish();
+        rewriter.editor.remove("user");
+        return rewriter.editor.finish();
     }
-
 
     private void rewriteDirective(Directive directive, ServerConfig config) {
         List<RewriteLine> wanted =
@@ -135,10 +130,6 @@ private ConfigRewriter(String oldText, boolean forcing) throws UnreadableTextExc
     private static String quoted(String account) {
         return Arrays.stream(account.split(" ", -1)).map(Quoting::word).collect(Collectors.joining(" "));
     }
-
-
-
-
 
     /** Returns the error text for an I/O failure; see {@link ConfigurationFile#reason}. */
     public static String reason(IOException e) {

@@ -5,6 +5,7 @@ import dev.vedette.lua.LuaBuffer;
 import dev.vedette.lua.LuaError;
 import dev.vedette.lua.LuaState;
 import dev.vedette.lua.sandbox.JsonSettings.Setting;
+import dev.vedette.syntax.NumberText;
 import java.nio.charset.StandardCharsets;
 
 /** Implements {@code cjson.encode}. Error messages are those of lua-cjson. */

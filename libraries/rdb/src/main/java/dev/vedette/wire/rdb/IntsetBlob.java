@@ -1,6 +1,7 @@
 package dev.vedette.wire.rdb;
 
 import dev.vedette.syntax.Decimals;
+
 /**
  * Reads an intset: sorted integers of equal width. All fields are little endian.
  *

@@ -1,10 +1,10 @@
 package dev.vedette.wire.rdb;
 
-import org.jetbrains.annotations.ApiStatus;
 import dev.vedette.syntax.Decimals;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Static accessors that read and write a listpack, Redis's packed list of integers and strings, in place.
@@ -127,7 +127,7 @@ public final class Listpack {
     }
 
     /** Returns the size of an element without its backlen. */
-static int elementBytes(byte[] pack, int at) {
+    static int elementBytes(byte[] pack, int at) {
         int kind = pack[at] & 0xff;
         if (kind < 0x80) {
             return 1;

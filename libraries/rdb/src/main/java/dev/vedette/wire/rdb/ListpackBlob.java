@@ -1,6 +1,7 @@
 package dev.vedette.wire.rdb;
 
 import dev.vedette.syntax.Decimals;
+
 /** Validates and reads a {@link Listpack}, the encoding of small collections since Redis 7, and of stream blocks. */
 final class ListpackBlob extends PackedBlob {
 
@@ -26,11 +27,13 @@ final class ListpackBlob extends PackedBlob {
                 return -1;
             }
             int length = Listpack.elementBytes(bytes, at);
-int backBytes = Listpack.backBytes(length);
-// A string of 2 GiB or more overflows to less than its header.
-if (length < headBytes || length > last - at - backBytes || !backLengthIs(length, at + length, backBytes)) { return -1; }
-at += length + backBytes;
-count++;
+            int backBytes = Listpack.backBytes(length);
+            // A string of 2 GiB or more overflows to less than its header.
+            if (length < headBytes || length > last - at - backBytes || !backLengthIs(length, at + length, backBytes)) {
+                return -1;
+            }
+            at += length + backBytes;
+            count++;
         }
         if (declared != Listpack.COUNT_UNKNOWN && declared != count) {
             return -1;
@@ -68,7 +71,7 @@ count++;
     long nextInteger() {
         int start = at;
         skip();
-return Listpack.integer(bytes, start);
+        return Listpack.integer(bytes, start);
     }
 
     /** Returns the size of an entry's header, given its first byte, or 0 for an invalid encoding. */
@@ -82,8 +85,6 @@ return Listpack.integer(bytes, start);
         }
         return head <= 0xF4 ? 1 : 0;
     }
-
-
 
     private boolean backLengthIs(long length, int from, int count) {
         long value = 0;

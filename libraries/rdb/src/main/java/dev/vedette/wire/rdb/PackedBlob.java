@@ -57,7 +57,6 @@ abstract sealed class PackedBlob permits IntsetBlob, ListpackBlob, ZiplistBlob, 
         return unsigned(index) | (unsigned(index + 1) << 8) | (bytes[index + 2] << 16);
     }
 
-
     /** Parses a score: a decimal number with an optional exponent, or an infinity. Returns NaN for any other text. */
     static double score(byte[] text) {
         int digits = text.length > 0 && text[0] == '-' ? 1 : 0;

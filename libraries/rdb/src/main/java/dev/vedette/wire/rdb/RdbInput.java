@@ -1,8 +1,8 @@
 package dev.vedette.wire.rdb;
 
-import dev.vedette.syntax.Decimals;
 import static dev.vedette.wire.rdb.RdbFormat.*;
 
+import dev.vedette.syntax.Decimals;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -1,8 +1,8 @@
 package dev.vedette.wire.rdb;
 
-import dev.vedette.syntax.Decimals;
 import static dev.vedette.wire.rdb.RdbFormat.*;
 
+import dev.vedette.syntax.Decimals;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
@@ -644,7 +644,8 @@ public final class RdbWriter {
     }
 
     void bulk(byte[] array, int offset, int length) throws IOException {
-        if (length <= INTEGER_DIGITS_MAX && Decimals.isInteger(array, offset, length)) { long value = Decimals.parse(array, offset, length);
+        if (length <= INTEGER_DIGITS_MAX && Decimals.isInteger(array, offset, length)) {
+            long value = Decimals.parse(array, offset, length);
             if (value == (int) value) {
                 integerString(value);
                 return;
@@ -685,7 +686,6 @@ public final class RdbWriter {
         return true;
     }
 
-
     private void integerString(long value) throws IOException {
         ensureCapacity(1 + Decimals.LENGTH_MAX);
         if (value == (byte) value) {
@@ -701,14 +701,15 @@ public final class RdbWriter {
             filled += 5;
         } else {
             length(Decimals.length(value));
-filled = Decimals.write(value, buffer, filled);
+            filled = Decimals.write(value, buffer, filled);
         }
     }
 
-
     private boolean compressed(byte[] array, int offset, int length) throws IOException {
         long outMax = Lzf.compressedBytesMax(length);
-if (outMax > RdbInput.STRING_BYTES_MAX) { return false; }
+        if (outMax > RdbInput.STRING_BYTES_MAX) {
+            return false;
+        }
         byte[] out = scratch;
         if (out.length < outMax) {
             out = new byte[(int) Math.max(outMax, Math.min(2 * outMax, SCRATCH_KEPT_BYTES))];
@@ -716,7 +717,8 @@ if (outMax > RdbInput.STRING_BYTES_MAX) { return false; }
                 scratch = out;
             }
         }
-        int packed = lzf().compress(array, offset, length, out); if (packed > length - COMPRESS_GAIN_BYTES_MIN) {
+        int packed = lzf().compress(array, offset, length, out);
+        if (packed > length - COMPRESS_GAIN_BYTES_MIN) {
             return false;
         }
         packedString(out, packed, length);
@@ -724,9 +726,14 @@ if (outMax > RdbInput.STRING_BYTES_MAX) { return false; }
     }
 
     /** Creates the encoder on first use, because most DUMP payloads need none. */
-private Lzf lzf() { if (lzf == null) { lzf = new Lzf(); } return lzf; }
+    private Lzf lzf() {
+        if (lzf == null) {
+            lzf = new Lzf();
+        }
+        return lzf;
+    }
 
-private void packedString(byte[] packed, int packedLength, int length) throws IOException {
+    private void packedString(byte[] packed, int packedLength, int length) throws IOException {
         ensureCapacity(1);
         buffer[filled++] = (byte) (LENGTH_ENCODED | STRING_LZF);
         length(packedLength);

@@ -1,6 +1,7 @@
 package dev.vedette.wire.rdb;
 
 import dev.vedette.syntax.Decimals;
+
 /**
  * Reads a ziplist, the compact encoding of small collections before Redis 7. Fields are little endian unless noted.
  *

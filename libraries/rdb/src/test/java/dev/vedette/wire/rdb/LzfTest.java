@@ -1,13 +1,13 @@
 package dev.vedette.wire.rdb;
 
-import java.util.Random;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Random;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -51,7 +51,9 @@ class LzfTest {
     @Test
     void whatDoesNotFitIsNotPacked() {
         byte[] bytes = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22};
-        assertArrayEquals(DumpPayload.write(false, out -> out.string(bytes, 0, bytes.length)), DumpPayload.write(true, out -> out.string(bytes, 0, bytes.length)));
+        assertArrayEquals(
+                DumpPayload.write(false, out -> out.string(bytes, 0, bytes.length)),
+                DumpPayload.write(true, out -> out.string(bytes, 0, bytes.length)));
     }
 
     @Property(tries = 2000)
@@ -65,28 +67,37 @@ class LzfTest {
         assertFalse(Lzf.decompress(new byte[] {0, 'a', 0x20, 5}, 0, 4, new byte[4], 4));
     }
 
-@Test
-void incompressibleInputOfAnyLengthFitsTheBound() {
-Random random = new Random(1);
-for (int length = 0; length < 1 << 20; length += 1 + length / 64) { byte[] bytes = new byte[length]; random.nextBytes(bytes); roundTrip(bytes); }
-}
+    @Test
+    void incompressibleInputOfAnyLengthFitsTheBound() {
+        Random random = new Random(1);
+        for (int length = 0; length < 1 << 20; length += 1 + length / 64) {
+            byte[] bytes = new byte[length];
+            random.nextBytes(bytes);
+            roundTrip(bytes);
+        }
+    }
 
-@Test
-void onlyTheExactLengthsAreAccepted() {
-byte[] packed = {0, 'a', (byte) 0xE0, 1, 0, 0, 'b'};
-Map<Integer, Integer> outputByInputLength = Map.of(0, 0, 2, 1, 5, 11, 7, 12);
-for (int in = 0; in <= packed.length; in++) { for (int out = 0; out < 16; out++) {
-assertEquals(outputByInputLength.getOrDefault(in, -1) == out, Lzf.decompress(packed, 0, in, new byte[16], out), in + " to " + out);
-} }
-}
+    @Test
+    void onlyTheExactLengthsAreAccepted() {
+        byte[] packed = {0, 'a', (byte) 0xE0, 1, 0, 0, 'b'};
+        Map<Integer, Integer> outputByInputLength = Map.of(0, 0, 2, 1, 5, 11, 7, 12);
+        for (int in = 0; in <= packed.length; in++) {
+            for (int out = 0; out < 16; out++) {
+                assertEquals(
+                        outputByInputLength.getOrDefault(in, -1) == out,
+                        Lzf.decompress(packed, 0, in, new byte[16], out),
+                        in + " to " + out);
+            }
+        }
+    }
 
-/** Returns the compressed length. */
-private static int roundTrip(byte[] bytes) {
-byte[] packed = new byte[(int) Lzf.compressedBytesMax(bytes.length)];
-int length = LZF.compress(bytes, 0, bytes.length, packed);
-byte[] back = new byte[bytes.length];
-assertTrue(Lzf.decompress(packed, 0, length, back, back.length));
-assertArrayEquals(bytes, back);
-return length;
-}
+    /** Returns the compressed length. */
+    private static int roundTrip(byte[] bytes) {
+        byte[] packed = new byte[(int) Lzf.compressedBytesMax(bytes.length)];
+        int length = LZF.compress(bytes, 0, bytes.length, packed);
+        byte[] back = new byte[bytes.length];
+        assertTrue(Lzf.decompress(packed, 0, length, back, back.length));
+        assertArrayEquals(bytes, back);
+        return length;
+    }
 }

@@ -1,8 +1,7 @@
 package dev.vedette.wire.resp;
 
+import dev.vedette.syntax.NumberText;
 import io.vertx.core.buffer.Buffer;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -83,26 +82,7 @@ public final class RespEncoder {
 
     /** Formats a double as Redis 7.0 does: {@code %.17g}, or inf, -inf or nan. */
     public static String doubleText(double value) {
-        if (Double.isNaN(value)) {
-            return "nan";
-        } else if (Double.isInfinite(value)) {
-            return value > 0 ? "inf" : "-inf";
-        } else if (value == 0) {
-            return 1 / value < 0 ? "-0" : "0";
-        }
-        BigDecimal exact =
-                new BigDecimal(value).round(new MathContext(DOUBLE_DIGITS)).stripTrailingZeros();
-        int exponent = exact.precision() - exact.scale() - 1;
-        if (exponent >= -4 && exponent < DOUBLE_DIGITS) {
-            return exact.toPlainString();
-        }
-        String digits = exact.unscaledValue().abs().toString();
-        return (value < 0 ? "-" : "")
-                + digits.charAt(0)
-                + (digits.length() > 1 ? "." + digits.substring(1) : "")
-                + (exponent < 0 ? "e-" : "e+")
-                + (Math.abs(exponent) < 10 ? "0" : "")
-                + Math.abs(exponent);
+        return Double.isNaN(value) ? "nan" : NumberText.of(value, DOUBLE_DIGITS);
     }
 
     private static void aggregate(Buffer out, char sign, List<Reply> values, boolean resp3) {

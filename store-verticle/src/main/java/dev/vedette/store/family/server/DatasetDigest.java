@@ -6,7 +6,7 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.syntax.Decimals;
-import dev.vedette.syntax.Doubles;
+import dev.vedette.wire.resp.RespEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestException;
 import java.security.MessageDigest;
@@ -154,7 +154,7 @@ final class DatasetDigest {
         public void member(byte[] array, int offset, int length, double score) {
             Arrays.fill(one, (byte) 0);
             mix(one, array, offset, length);
-            mix(one, Doubles.general17(score).getBytes(StandardCharsets.US_ASCII));
+            mix(one, RespEncoder.doubleText(score).getBytes(StandardCharsets.US_ASCII));
             add(to, one, 0, BYTES);
         }
 

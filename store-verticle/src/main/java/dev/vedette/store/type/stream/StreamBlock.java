@@ -1,6 +1,7 @@
 package dev.vedette.store.type.stream;
 
 import dev.vedette.wire.rdb.Listpack;
+
 /**
  * Consecutive stream entries in one {@link Listpack}, with exactly the layout of a Redis stream node.
  *

@@ -1,7 +1,7 @@
 package dev.vedette.store.type.stream;
 
-import dev.vedette.wire.rdb.Listpack;
 import dev.vedette.syntax.Decimals;
+import dev.vedette.wire.rdb.Listpack;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
-package dev.vedette.lua.sandbox;
+package dev.vedette.syntax;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
 /** Formats numbers like C's {@code printf("%.<precision>g")}. */
-final class NumberText {
+public final class NumberText {
 
     private static final int PRECISION = 17;
     private static final MathContext ROUNDING = new MathContext(PRECISION, RoundingMode.HALF_EVEN);
@@ -15,7 +15,7 @@ final class NumberText {
     private NumberText() {}
 
     /** Formats with {@code precision} significant digits and no trailing zeros. */
-    static String of(double number, int precision) {
+    public static String of(double number, int precision) {
         if (Double.isNaN(number)) {
             return Double.doubleToRawLongBits(number) < 0 ? "-nan" : "nan";
         }
