@@ -41,6 +41,7 @@ import dev.vedette.store.family.server.ConfigCommands;
 import dev.vedette.store.family.server.DebugCommands;
 import dev.vedette.store.family.server.HotKeysCommands;
 import dev.vedette.store.family.server.InfoCommands;
+import dev.vedette.store.family.server.InfoReport;
 import dev.vedette.store.family.server.LatencyCommands;
 import dev.vedette.store.family.server.MemoryCommands;
 import dev.vedette.store.family.server.MonitorCommands;
@@ -241,12 +242,8 @@ public final class StoreServer {
                 keyspace, config, dataset.persistence, snapshotEnvironment, () -> point(dataset, fromMaster));
         Executor betweenCommands = task -> environment.later(() -> scripts.afterwards(task));
         appendOnly = new AppendOnlyFile(
-                keyspace,
                 config,
-                dataset.persistence,
-                dataset.appendOnly,
-                changes,
-                replication,
+                dataset,
                 snapshotEnvironment,
                 betweenCommands,
                 records::sendPersistedChanges,
@@ -364,7 +361,7 @@ public final class StoreServer {
         return List.of(
                 new ServerCommands(dataset, clients, this::flushedAll).family(),
                 new ConfigCommands(instance, dataset, endpoints, users, configSaver).family(),
-                new InfoCommands(
+                new InfoCommands(new InfoReport(
                                 instance,
                                 dataset,
                                 clients,
@@ -377,7 +374,7 @@ public final class StoreServer {
                                 endpoints,
                                 roles,
                                 scripting,
-                                shutdown)
+                                shutdown))
                         .family(),
                 List.of(Command.of(new CommandCommands(commands).command(), Call::session)),
                 new DebugCommands(

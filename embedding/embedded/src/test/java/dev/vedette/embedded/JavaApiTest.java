@@ -7,9 +7,7 @@ import org.junit.jupiter.api.Test;
 class JavaApiTest {
 
     @Test
-    void theDeclaredApiIsKeptAndTheRestIsInternal() throws IOException {
-        DeclaredApi api = DeclaredApi.of("dev.vedette.embedded", "embedded.txt");
-        api.assertKept();
-        api.assertRestIsInternal();
+    void exposesOnlyTheDeclaredApiAndNoMutableField() throws IOException {
+        DeclaredApi.of("dev.vedette.embedded", "embedded.txt").check();
     }
 }

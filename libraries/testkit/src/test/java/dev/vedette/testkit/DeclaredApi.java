@@ -1,5 +1,6 @@
 package dev.vedette.testkit;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,11 +27,13 @@ public final class DeclaredApi {
 
     private static final String INTERNAL = "org.jetbrains.annotations.ApiStatus$Internal";
 
+    private final JavaClasses classes;
     private final Set<String> declared;
     private final Set<String> exposed;
 
     DeclaredApi(JavaClasses classes, Set<String> declared) {
         assertFalse(declared.isEmpty(), "no signatures are declared");
+        this.classes = classes;
         this.declared = declared;
         this.exposed = classes.stream()
                 .filter(DeclaredApi::isExposed)
@@ -53,17 +56,20 @@ public final class DeclaredApi {
                 declared);
     }
 
-    /** Fails if a declared signature is missing or marked internal. */
-    public void assertKept() {
+    /** Fails unless the declared API is kept, the rest is marked internal, and every public field is final. */
+    public void check() {
         assertSubset(declared, exposed, "Declared API is missing or marked internal; restore it:");
-    }
-
-    /** Fails if a public signature is neither declared nor marked internal. */
-    public void assertRestIsInternal() {
         assertSubset(
                 exposed,
                 declared,
                 "Mark these or their packages @ApiStatus.Internal, or list them in docs/reference/api:");
+        fields().that()
+                .arePublic()
+                .should()
+                .beFinal()
+                .because("state changes through its owner")
+                .allowEmptyShould(true)
+                .check(classes);
     }
 
     private static void assertSubset(Set<String> lines, Set<String> allowed, String problem) {

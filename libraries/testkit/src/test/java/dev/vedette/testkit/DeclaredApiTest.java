@@ -24,13 +24,16 @@ public class DeclaredApiTest {
     @ApiStatus.Internal
     public interface Hidden {}
 
+    @ApiStatus.Internal
+    public static final class Mutable {
+        public int count;
+    }
+
     private static void check(String... members) {
         Set<String> declared = Stream.of(members)
                 .map(member -> Sample.class.getName() + " " + member)
                 .collect(Collectors.toSet());
-        DeclaredApi api = new DeclaredApi(new ClassFileImporter().importClasses(Sample.class, Hidden.class), declared);
-        api.assertKept();
-        api.assertRestIsInternal();
+        new DeclaredApi(new ClassFileImporter().importClasses(Sample.class, Hidden.class), declared).check();
     }
 
     private static void assertRejected(String signature, String... members) {
@@ -57,5 +60,15 @@ public class DeclaredApiTest {
     @Test
     void rejectsAnUndeclaredSignature() {
         assertRejected(READ, "type");
+    }
+
+    @Test
+    void rejectsAPublicMutableFieldEvenInAnInternalClass() {
+        String name = Sample.class.getName();
+        DeclaredApi api = new DeclaredApi(
+                new ClassFileImporter().importClasses(Sample.class, Mutable.class),
+                Set.of(name + " type", name + " " + READ));
+        String message = assertThrows(AssertionError.class, api::check).toString();
+        assertTrue(message.contains("Mutable.count"), message);
     }
 }

@@ -70,7 +70,7 @@ public final class ClientServer {
         this.instance = instance;
         this.registry = registry;
         this.endpoints = endpoints;
-        endpoints.encryption = encryption::ifEnabled;
+        endpoints.attachTls(encryption::ifEnabled);
         IoThreads ioThreads = new IoThreads(vertx.getOrCreateContext(), instance, dataset, stats, commands);
         Clients all =
                 new Clients(instance, dataset, registry, memory, stats, commands, dispatcher, users, ioThreads, loop);
@@ -111,7 +111,7 @@ public final class ClientServer {
 
     private @Nullable String move(ListeningPort port) {
         String refusal = port.move();
-        endpoints.listening = Future.join(plain.moved(), encrypted.moved());
+        endpoints.rebinding(Future.join(plain.moved(), encrypted.moved()));
         return refusal;
     }
 

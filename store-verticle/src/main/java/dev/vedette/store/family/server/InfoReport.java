@@ -25,6 +25,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.AppendOnlyState;
 import dev.vedette.store.state.disk.LoadState;
 import dev.vedette.store.state.disk.PersistenceState;
+import dev.vedette.store.state.instance.Endpoints;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.memory.MemoryUse;
 import dev.vedette.store.state.session.ClientOptions.Flag;
@@ -35,6 +36,7 @@ import dev.vedette.store.state.stats.CommandLogs;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.resp.RedisVersion;
+import dev.vedette.wire.tls.TlsInfo;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
@@ -43,11 +45,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds one INFO reply. Sections and fields follow the order of Redis, because clients and dashboards parse
+ * Builds INFO replies. Sections and fields follow the order of Redis, because clients and dashboards parse
  * them. Fields for features that Vedette lacks, such as allocator defragmentation, have the values of a Redis that does
  * not use the feature.
  */
-final class InfoReport {
+public final class InfoReport {
 
     private final Instance instance;
     private final Dataset dataset;
@@ -58,14 +60,14 @@ final class InfoReport {
     private final CommandTable<Command> commands;
     private final OtherServers otherServers;
     private final NodeFacts facts;
+    private final Endpoints endpoints;
     private final Roles roles;
     private final Scripting scripting;
     private final Shutdown shutdown;
-    private final @Nullable Set<String> wanted;
+    private @Nullable Set<String> wanted;
     private final StringBuilder out = new StringBuilder(4096);
 
-    /** Creates a report of the {@code wanted} sections, or of all sections if it is null. */
-    InfoReport(
+    public InfoReport(
             Instance instance,
             Dataset dataset,
             ClientState clients,
@@ -75,10 +77,10 @@ final class InfoReport {
             CommandTable<Command> commands,
             OtherServers otherServers,
             NodeFacts facts,
+            Endpoints endpoints,
             Roles roles,
             Scripting scripting,
-            Shutdown shutdown,
-            @Nullable Set<String> wanted) {
+            Shutdown shutdown) {
         this.instance = instance;
         this.dataset = dataset;
         this.clients = clients;
@@ -91,10 +93,16 @@ final class InfoReport {
         this.roles = roles;
         this.scripting = scripting;
         this.shutdown = shutdown;
-        this.wanted = wanted;
+        this.endpoints = endpoints;
     }
 
-    String text() {
+    /** Returns the sections with the given lower-case names, or all sections for null. */
+    String text(@Nullable Set<String> sections) {
+        if (sections == null || sections.contains("replication")) {
+            roles.checkMasterLink();
+        }
+        wanted = sections;
+        out.setLength(0);
         section("server", "Server", this::server);
         section("clients", "Clients", this::clients);
         section("memory", "Memory", this::memory);
@@ -108,6 +116,10 @@ final class InfoReport {
         section("latencystats", "Latencystats", this::latencyStats);
         section("cluster", "Cluster", this::cluster);
         section("keyspace", "Keyspace", this::keyspace);
+        var tls = TlsInfo.fields(endpoints.encryption(), instance.clock.nowMillis());
+        if (!tls.isEmpty()) {
+            section("tls", "TLS", () -> tls.forEach(this::field));
+        }
         return out.toString();
     }
 
@@ -510,7 +522,6 @@ final class InfoReport {
     // ------------------------------------------------------------------ replication
 
     private void replication() {
-        roles.checkMasterLink();
         ReplicationState state = dataset.replication;
         long offset = dataset.changes.offset();
         field("role", state.isReplica() ? "slave" : "master");
@@ -653,7 +664,7 @@ final class InfoReport {
     }
 
     private void errorStats() {
-        stats.errors.forEach((code, count) -> out.append("errorstat_")
+        stats.forEachError((code, count) -> out.append("errorstat_")
                 .append(safe(code))
                 .append(":count=")
                 .append(count)

@@ -4,15 +4,12 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.file.FileErrors;
-import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.BaseFile;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
-import dev.vedette.store.state.change.ChangeStream;
-import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.AppendOnlyState;
 import dev.vedette.store.state.disk.AppendOnlyState.Phase;
-import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.disk.StreamMark;
 import java.io.IOException;
 import java.util.concurrent.Executor;
@@ -38,12 +35,9 @@ final class AofRewriter {
         Runnable cancelSnapshot;
     }
 
-    private final Keyspace keyspace;
     private final ServerConfig config;
-    private final PersistenceState persistence;
+    private final Dataset dataset;
     private final AppendOnlyState status;
-    private final ChangeStream changes;
-    private final ReplicationState replication;
     private final SnapshotEnvironment environment;
     private final Executor betweenCommands;
     private final Runnable flushChanges;
@@ -60,24 +54,17 @@ final class AofRewriter {
      * @param onNoBase receives the failure of a rewrite for an AOF that needs a base
      */
     AofRewriter(
-            Keyspace keyspace,
             ServerConfig config,
-            PersistenceState persistence,
-            AppendOnlyState status,
-            ChangeStream changes,
-            ReplicationState replication,
+            Dataset dataset,
             SnapshotEnvironment environment,
             Executor betweenCommands,
             Runnable flushChanges,
             AofAppender appender,
             Runnable onBase,
             Consumer<IOException> onNoBase) {
-        this.keyspace = keyspace;
         this.config = config;
-        this.persistence = persistence;
-        this.status = status;
-        this.changes = changes;
-        this.replication = replication;
+        this.dataset = dataset;
+        this.status = dataset.appendOnly;
         this.environment = environment;
         this.betweenCommands = betweenCommands;
         this.flushChanges = flushChanges;
@@ -116,9 +103,9 @@ final class AofRewriter {
         }
         log.log(INFO, "Background append only file rewriting started by pid " + environment.pid());
         starting.cancelSnapshot = BaseFile.write(
-                keyspace,
+                dataset.keyspace,
                 config,
-                persistence,
+                dataset.persistence,
                 environment,
                 appender.directory().resolve(temporaryBase()),
                 starting.crc,
@@ -128,17 +115,17 @@ final class AofRewriter {
     /** Directs all further changes to a new incremental file. */
     private void rotate(Rewrite starting) {
         flushChanges.run();
-        changes.forgetSelected();
+        dataset.changes.forgetSelected();
         starting.id = ++lastRewriteId;
         appender.startAppending();
-        byte[] head = mayContinueMasterStream() ? changes.selectMasterDatabase() : new byte[0];
+        byte[] head = mayContinueMasterStream() ? dataset.changes.selectMasterDatabase() : new byte[0];
         appender.writer()
                 .rotate(
                         starting.id,
                         head,
                         status.phase() == Phase.NEEDS_BASE,
                         appender.submitHistory(),
-                        StreamMark.endOf(changes),
+                        StreamMark.endOf(dataset.changes),
                         failure -> {
                             if (failure != null && rewrite == starting && !starting.cancelled) {
                                 log.log(
@@ -155,7 +142,7 @@ final class AofRewriter {
      * also before its link starts, and for a master without writes since its promotion or start, which can still be demoted.
      */
     private boolean mayContinueMasterStream() {
-        return config.master() != null || replication.secondOffset() == changes.offset() + 1;
+        return config.master() != null || dataset.replication.secondOffset() == dataset.changes.offset() + 1;
     }
 
     void cancel() {

@@ -3,14 +3,12 @@ package dev.vedette.store.persistence.aof;
 import static java.lang.System.Logger.Level.WARNING;
 
 import dev.vedette.file.FileErrors;
-import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.state.change.ChangeStream;
-import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.disk.AppendOnlyState;
 import dev.vedette.store.state.disk.AppendOnlyState.Phase;
-import dev.vedette.store.state.disk.PersistenceState;
 import dev.vedette.store.state.disk.StreamMark;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -55,10 +53,8 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     private static final long RETRY_MILLIS_MAX = 16_000;
 
     private final ServerConfig config;
-    private final PersistenceState persistence;
+    private final Dataset dataset;
     private final AppendOnlyState status;
-    private final ChangeStream changes;
-    private final ReplicationState replication;
     private final SnapshotEnvironment environment;
     private final Runnable flushChanges;
     private final AofRewritePolicy rewritePolicy;
@@ -78,46 +74,29 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
      * @param flushChanges passes all pending changes to the stream's readers, including this one
      */
     public AppendOnlyFile(
-            Keyspace keyspace,
             ServerConfig config,
-            PersistenceState persistence,
-            AppendOnlyState status,
-            ChangeStream changes,
-            ReplicationState replication,
+            Dataset dataset,
             SnapshotEnvironment environment,
             Executor betweenCommands,
             Runnable flushChanges,
             Latency latency) {
         this.config = config;
-        this.persistence = persistence;
-        this.status = status;
-        this.changes = changes;
-        this.replication = replication;
+        this.dataset = dataset;
+        this.status = dataset.appendOnly;
         this.environment = environment;
         this.flushChanges = flushChanges;
         this.log = environment.log();
         this.appender = new AofAppender(
                 config,
                 status,
-                changes,
-                new HistoryTracker(replication, changes),
+                dataset.changes,
+                new HistoryTracker(dataset.replication, dataset.changes),
                 environment,
                 flushChanges,
                 latency,
                 this::changesLost);
         this.rewriter = new AofRewriter(
-                keyspace,
-                config,
-                persistence,
-                status,
-                changes,
-                replication,
-                environment,
-                betweenCommands,
-                flushChanges,
-                appender,
-                this::turnOn,
-                this::baseFailed);
+                config, dataset, environment, betweenCommands, flushChanges, appender, this::turnOn, this::baseFailed);
         this.rewritePolicy = new AofRewritePolicy(status, config, environment.log());
     }
 
@@ -165,7 +144,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
                 .resume(
                         loaded.checksums(),
                         appender.submitHistory(),
-                        StreamMark.endOf(changes),
+                        StreamMark.endOf(dataset.changes),
                         verbatimBytes,
                         failure -> {
                             if (status.phase() != Phase.SUSPENDED) {
@@ -214,8 +193,8 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
 
     private void enable(Phase first) {
         status.enter(first);
-        if (!changes.isOpen()) {
-            changes.open(changes.offset());
+        if (!dataset.changes.isOpen()) {
+            dataset.changes.open(dataset.changes.offset());
         }
     }
 
@@ -244,7 +223,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
         }
         enable(Phase.NEEDS_BASE);
         status.rewrite.schedule();
-        if (persistence.bgsave.isRunning()) {
+        if (dataset.persistence.bgsave.isRunning()) {
             log.log(
                     WARNING,
                     "AOF was enabled but there is already another background operation. An AOF background was"
@@ -253,7 +232,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
             log.log(
                     WARNING,
                     "AOF was enabled during a transaction. An AOF background was scheduled to start when possible.");
-        } else if (!persistence.isLoading()) {
+        } else if (!dataset.persistence.isLoading()) {
             rewriter.startSoon();
         }
     }
@@ -265,8 +244,8 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
         status.progress.stop();
         appender.close();
         appender.setBaseError(null);
-        if (!replication.isStreamKept()) {
-            changes.close();
+        if (!dataset.replication.isStreamKept()) {
+            dataset.changes.close();
         }
         endStartUp(null);
     }
@@ -301,7 +280,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     public boolean finish() {
         flushChanges.run();
         rewriter.cancel();
-        if (status.phase() == Phase.NEEDS_BASE && !(unchangedSinceStart && persistence.dirty() == 0)) {
+        if (status.phase() == Phase.NEEDS_BASE && !(unchangedSinceStart && dataset.persistence.dirty() == 0)) {
             log.log(WARNING, "Writing initial AOF, can't exit");
             return false;
         }
@@ -328,7 +307,7 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
         if (status.rewrite.isRunning()) {
             return Began.ALREADY;
         }
-        if (persistence.bgsave.isRunning() || status.defersRewrites() || status.phase() == Phase.SUSPENDED) {
+        if (dataset.persistence.bgsave.isRunning() || status.defersRewrites() || status.phase() == Phase.SUSPENDED) {
             status.rewrite.schedule();
             return Began.SCHEDULED;
         }
@@ -357,12 +336,12 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
     /** Must be called about ten times a second, between commands. */
     public void tick() {
         appender.tick();
-        if (!replication.isReplica() && !persistence.isLoading()) {
+        if (!dataset.replication.isReplica() && !dataset.persistence.isLoading()) {
             datasetReplaced(); // in case a promotion has interrupted a full sync
         }
         if (status.rewrite.isRunning()
-                || persistence.bgsave.isRunning()
-                || persistence.isLoading()
+                || dataset.persistence.bgsave.isRunning()
+                || dataset.persistence.isLoading()
                 || status.phase() == Phase.SUSPENDED) {
             return;
         }

@@ -33,8 +33,7 @@ public final class Dataset {
         gate = new ReplyGate(changes, clients.commits);
         gate.addReader(appendOnly);
         ackRequests = new AckRequests(replication, changes);
-        keyChanges = new KeyChanges(
-                clients.watches, clients.keyWaits, clients.tracking, clients.pubSub, changes, instance, stats);
+        keyChanges = new KeyChanges(clients, changes, instance, stats);
         keyspace.setListener(keyChanges);
     }
 

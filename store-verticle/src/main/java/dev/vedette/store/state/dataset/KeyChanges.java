@@ -7,6 +7,7 @@ import dev.vedette.keyspace.KeyspaceListener;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.client.KeyWaits;
 import dev.vedette.store.state.client.PubSub;
 import dev.vedette.store.state.client.Tracking;
@@ -42,18 +43,11 @@ public final class KeyChanges implements KeyspaceListener {
     private BitSet silentSlots = new BitSet();
     private Runnable onEmptied = () -> {};
 
-    KeyChanges(
-            Watches watches,
-            KeyWaits keyWaits,
-            Tracking tracking,
-            PubSub pubSub,
-            ChangeStream changes,
-            Instance instance,
-            ServerStats stats) {
-        this.watches = watches;
-        this.keyWaits = keyWaits;
-        this.tracking = tracking;
-        this.pubSub = pubSub;
+    KeyChanges(ClientState clients, ChangeStream changes, Instance instance, ServerStats stats) {
+        this.watches = clients.watches;
+        this.keyWaits = clients.keyWaits;
+        this.tracking = clients.tracking;
+        this.pubSub = clients.pubSub;
         this.changes = changes;
         this.instance = instance;
         this.stats = stats;

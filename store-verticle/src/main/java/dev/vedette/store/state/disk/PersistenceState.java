@@ -2,6 +2,7 @@ package dev.vedette.store.state.disk;
 
 import dev.vedette.store.config.ServerConfig;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -16,8 +17,10 @@ public final class PersistenceState {
     public final BackgroundJob bgsave = new BackgroundJob();
     public final LoadState load = new LoadState();
 
+    private final List<byte[]> libraries = new ArrayList<>();
+
     /** Source code of the function libraries, which is saved in and loaded from dumps. */
-    public final List<byte[]> functionLibraries = new ArrayList<>();
+    public final List<byte[]> functionLibraries = Collections.unmodifiableList(libraries);
 
     private long dirty;
     private long lastSaveMillis;
@@ -80,13 +83,13 @@ public final class PersistenceState {
     }
 
     public void setFunctionLibraries(List<byte[]> sources) {
-        functionLibraries.clear();
-        functionLibraries.addAll(sources);
+        libraries.clear();
+        libraries.addAll(sources);
         functionLibrariesVersion++;
     }
 
     public void addFunctionLibrary(byte[] source) {
-        functionLibraries.add(source);
+        libraries.add(source);
         functionLibrariesVersion++;
     }
 

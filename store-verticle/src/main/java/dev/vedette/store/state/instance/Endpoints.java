@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of the listening sockets, as far as commands need it. Written only by {@code ClientServer}. */
 public final class Endpoints {
-    public Future<?> listening = Future.succeededFuture();
-    public Supplier<@Nullable Reloadable> encryption = () -> null;
+    private Future<?> listening = Future.succeededFuture();
+    private Supplier<@Nullable Reloadable> encryption = () -> null;
 
     public void attachTls(Supplier<@Nullable Reloadable> current) {
         encryption = current;

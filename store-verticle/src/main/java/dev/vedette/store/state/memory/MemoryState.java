@@ -18,7 +18,7 @@ public final class MemoryState {
 
     public MemoryState(Instance instance, Dataset dataset, ClientRegistry registry, ServerStats stats) {
         ClientBytes bytes = new ClientBytes(registry, instance.clock);
-        usage = new MemoryUse(dataset.keyspace, bytes, dataset.changes, dataset.replication, instance.config);
+        usage = new MemoryUse(dataset, bytes, instance.config);
         headroom = new MemoryHeadroom(usage, instance.clock, instance.log);
         clients = new ClientMemory(registry, bytes, headroom, instance, stats);
     }

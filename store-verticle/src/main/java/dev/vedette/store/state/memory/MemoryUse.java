@@ -1,11 +1,9 @@
 package dev.vedette.store.state.memory;
 
-import dev.vedette.keyspace.Keyspace;
 import dev.vedette.machine.MemoryBounds;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.store.state.change.ChangeStream;
-import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.ClientBytes;
+import dev.vedette.store.state.dataset.Dataset;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,30 +23,21 @@ public final class MemoryUse {
     /** The nominal usage of an empty server: roughly its tables, counters and settings. */
     private static final long STARTUP_BYTES = 1 << 20;
 
-    private final Keyspace keyspace;
+    private final Dataset dataset;
     private final ClientBytes clients;
-    private final ChangeStream changes;
-    private final ReplicationState replication;
     private final ServerConfig config;
     private long peakBytes;
     MemoryBounds bounds = MemoryBounds.ofProcess();
 
-    MemoryUse(
-            Keyspace keyspace,
-            ClientBytes clients,
-            ChangeStream changes,
-            ReplicationState replication,
-            ServerConfig config) {
-        this.keyspace = keyspace;
+    MemoryUse(Dataset dataset, ClientBytes clients, ServerConfig config) {
+        this.dataset = dataset;
         this.clients = clients;
-        this.changes = changes;
-        this.replication = replication;
         this.config = config;
     }
 
     /** Returns used_memory, and updates the peak. */
     public long usedBytes() {
-        long used = STARTUP_BYTES + keyspace.dataBytes() + clientBytes() + replicationBytes();
+        long used = STARTUP_BYTES + dataset.keyspace.dataBytes() + clientBytes() + replicationBytes();
         peakBytes = Math.max(peakBytes, used);
         return used;
     }
@@ -62,7 +51,7 @@ public final class MemoryUse {
         if (usedBytes() <= limit) {
             return 0;
         }
-        if (usedBytes() - clientBytes() <= limit && clients.measuredMillis() != keyspace.wallMillis()) {
+        if (usedBytes() - clientBytes() <= limit && clients.measuredMillis() != dataset.keyspace.wallMillis()) {
             // Remeasure first, so that no key is evicted because of client buffers that have since drained.
             clients.measure();
         }
@@ -95,7 +84,7 @@ public final class MemoryUse {
      * yet.
      */
     public long replicationBytes() {
-        return replication.backlog().memoryBytesAt(changes.offset());
+        return dataset.replication.backlog().memoryBytesAt(dataset.changes.offset());
     }
 
     /**
@@ -103,7 +92,7 @@ public final class MemoryUse {
      * so that they can resume after a broken link.
      */
     public long retainedBytes() {
-        return replication.backlog().retainedBytes();
+        return dataset.replication.backlog().retainedBytes();
     }
 
     /**
@@ -124,12 +113,12 @@ public final class MemoryUse {
 
     /** Returns the heap bytes used by data, snapshots and clients. */
     long onHeapBytes() {
-        return heapDataBytes() + keyspace.copyOnWriteBytes() + clients.total();
+        return heapDataBytes() + dataset.keyspace.copyOnWriteBytes() + clients.total();
     }
 
     /** Returns the heap bytes used by data. */
     long heapDataBytes() {
-        return keyspace.dataBytes() - keyspace.cellBytes();
+        return dataset.keyspace.dataBytes() - dataset.keyspace.cellBytes();
     }
 
     /**
@@ -137,7 +126,7 @@ public final class MemoryUse {
      * defragmentation releases any excess.
      */
     long offHeapBytes() {
-        long cells = keyspace.cellBytes();
+        long cells = dataset.keyspace.cellBytes();
         return cells + cells / 8 + replicationBytes();
     }
 

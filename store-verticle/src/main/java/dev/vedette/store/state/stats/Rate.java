@@ -13,7 +13,7 @@ public final class Rate {
     private long lastReading;
 
     /** Records the counter's current value as a sample. */
-    public void sample(long nowMillis, long reading) {
+    void sample(long nowMillis, long reading) {
         long millis = nowMillis - lastMillis;
         perSecond[next] = lastMillis == 0 || millis <= 0 ? 0 : Math.max(0, (reading - lastReading) * 1000 / millis);
         next = (next + 1) % SAMPLES;
@@ -27,7 +27,7 @@ public final class Rate {
     }
 
     /** Discards all samples. The counter must restart from 0. */
-    public void reset() {
+    void reset() {
         Arrays.fill(perSecond, 0);
         lastReading = 0;
     }

@@ -3,6 +3,7 @@ package dev.vedette.store.state.stats;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The counters of INFO stats, which CONFIG RESETSTAT resets. Thread: the event loop. */
@@ -65,7 +66,7 @@ public final class ServerStats {
     }
 
     /** Error reply counts for up to 128 distinct error codes (INFO errorstats). */
-    public final Map<String, Long> errors = new TreeMap<>();
+    private final Map<String, Long> errors = new TreeMap<>();
 
     /** Records whether usage currently exceeds maxmemory. */
     public void noteEviction(boolean exceeded, long nowMillis) {
@@ -90,6 +91,10 @@ public final class ServerStats {
         if (errors.size() < 128 || errors.containsKey(code)) {
             errors.merge(code, 1L, Long::sum);
         }
+    }
+
+    public void forEachError(BiConsumer<String, Long> action) {
+        errors.forEach(action);
     }
 
     /** Resets the counters (CONFIG RESETSTAT). */

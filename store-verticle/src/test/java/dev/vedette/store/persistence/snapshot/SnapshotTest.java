@@ -215,7 +215,7 @@ class SnapshotTest {
     @Test
     void holdsNoMoreThanItsReplicasWant() {
         keyspace.database(0).setInteger(new byte[] {'a'}, 0, 1, 1, -1);
-        state.functionLibraries.add("a library".getBytes(StandardCharsets.US_ASCII));
+        state.addFunctionLibrary("a library".getBytes(StandardCharsets.US_ASCII));
         request(1, SnapshotTarget.STREAM, SnapshotContents.FUNCTIONS, 10_000);
         request(2, SnapshotTarget.STREAM, SnapshotContents.NOTHING, 10_000);
         request(3, SnapshotTarget.STREAM, SnapshotContents.ALL, 10_000);
