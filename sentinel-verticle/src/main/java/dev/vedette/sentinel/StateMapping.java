@@ -44,19 +44,7 @@ final class StateMapping {
         return Future.all(all)
                 .map(done -> new Persisted.Entry(
                         master.name(),
-                        new MasterSettings(
-                                master.quorum(),
-                                master.downAfterMillis(),
-                                master.failoverTimeoutMillis(),
-                                master.parallelSyncs(),
-                                master.rebootDownAfterMillis(),
-                                master.hintMillis(),
-                                master.failoverEmptied(),
-                                master.notificationScript(),
-                                master.clientReconfigScript(),
-                                master.authUser(),
-                                master.authPass(),
-                                master.renamedCommands()),
+                        master.options(),
                         address.result(),
                         master.configEpoch(),
                         master.leaderEpoch(),
@@ -75,22 +63,11 @@ final class StateMapping {
     }
 
     private static Master toSettings(Persisted.Entry entry, Rules rules) {
-        MasterSettings settings = entry.settings();
         return new Master(
                 entry.name(),
                 entry.address().shown(rules),
                 entry.address().port(),
-                settings.quorum(),
-                settings.downAfterMs(),
-                settings.failoverTimeoutMs(),
-                settings.parallelSyncs(),
-                settings.notificationScript(),
-                settings.clientReconfigScript(),
-                settings.authUser(),
-                settings.authPass(),
-                settings.rebootDownAfterMs(),
-                settings.hintMs(),
-                settings.failoverEmptied(),
+                entry.settings(),
                 entry.configEpoch(),
                 entry.leaderEpoch(),
                 entry.replicas().stream()
@@ -99,8 +76,7 @@ final class StateMapping {
                 entry.sentinels().stream()
                         .map(known ->
                                 new SentinelSettings.KnownSentinel(toSettings(known.address(), rules), known.runId()))
-                        .toList(),
-                settings.renamedCommands());
+                        .toList());
     }
 
     private static SentinelSettings.Address toSettings(Address address, Rules rules) {

@@ -215,8 +215,8 @@ class DirectivesTest {
                 .settings()
                 .masters()
                 .getFirst();
-        own.put("sentinel down-after-hint-milliseconds", String.valueOf(master.hintMillis()));
-        own.put("sentinel failover-emptied-master", master.failoverEmptied() ? "yes" : "no");
+        own.put("sentinel down-after-hint-milliseconds", String.valueOf(master.options().hintMs()));
+        own.put("sentinel failover-emptied-master", master.options().failoverEmptied() ? "yes" : "no");
         assertEquals(own, listed);
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.config;
 
+import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.config.ConfigEditor;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Syntax;
@@ -86,22 +87,22 @@ final class ConfigRewrite {
     }
 
     private void writeMaster(SentinelSettings.Master master) {
-        String name = master.name();
-        sentinel(true, "monitor", name, master.host(), String.valueOf(master.port()), String.valueOf(master.quorum()));
-        ofMaster("down-after-milliseconds", name, master.downAfterMillis(), SentinelSettings.DEFAULT_DOWN_AFTER_MILLIS);
+        String name = master.name(); MasterSettings options = master.options();
+        sentinel(true, "monitor", name, master.host(), String.valueOf(master.port()), String.valueOf(options.quorum()));
+        ofMaster("down-after-milliseconds", name, options.downAfterMs(), SentinelSettings.DEFAULT_DOWN_AFTER_MILLIS);
         ofMaster(
                 "failover-timeout",
                 name,
-                master.failoverTimeoutMillis(),
+                options.failoverTimeoutMs(),
                 SentinelSettings.DEFAULT_FAILOVER_TIMEOUT_MILLIS);
-        ofMaster("parallel-syncs", name, master.parallelSyncs(), SentinelSettings.DEFAULT_PARALLEL_SYNCS);
-        ofMaster("notification-script", name, master.notificationScript());
-        ofMaster("client-reconfig-script", name, master.clientReconfigScript());
-        ofMaster("auth-pass", name, master.authPass());
-        ofMaster("auth-user", name, master.authUser());
-        ofMaster("master-reboot-down-after-period", name, master.rebootDownAfterMillis(), 0);
-        ofMaster("down-after-hint-milliseconds", name, master.hintMillis(), 0);
-        ofMaster("failover-emptied-master", name, master.failoverEmptied() ? null : "no");
+        ofMaster("parallel-syncs", name, options.parallelSyncs(), SentinelSettings.DEFAULT_PARALLEL_SYNCS);
+        ofMaster("notification-script", name, options.notificationScript());
+        ofMaster("client-reconfig-script", name, options.clientReconfigScript());
+        ofMaster("auth-pass", name, options.authPass());
+        ofMaster("auth-user", name, options.authUser());
+        ofMaster("master-reboot-down-after-period", name, options.rebootDownAfterMs(), 0);
+        ofMaster("down-after-hint-milliseconds", name, options.hintMs(), 0);
+        ofMaster("failover-emptied-master", name, options.failoverEmptied() ? null : "no");
         sentinel(true, "config-epoch", name, String.valueOf(master.configEpoch()));
         sentinel(true, "leader-epoch", name, String.valueOf(master.leaderEpoch()));
         for (SentinelSettings.Address replica : master.knownReplicas()) {
@@ -116,7 +117,7 @@ final class ConfigRewrite {
                     String.valueOf(other.address().port()),
                     other.runId());
         }
-        master.renamedCommands()
+        options.renamedCommands()
                 .forEach((from, to) -> sentinel(true, "rename-command", name, from.toUpperCase(Locale.ROOT), to));
     }
 

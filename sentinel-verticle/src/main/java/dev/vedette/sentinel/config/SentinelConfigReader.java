@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.config;
 
+import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
 import dev.vedette.config.ParsedValue;
@@ -601,22 +602,11 @@ public final class SentinelConfigReader {
                     name,
                     address.host(),
                     address.port(),
-                    quorum,
-                    downAfterMillis,
-                    failoverTimeoutMillis,
-                    parallelSyncs,
-                    notificationScript,
-                    clientReconfigScript,
-                    authUser,
-                    authPass,
-                    rebootDownAfterMillis,
-                    hintMillis,
-                    failoverEmptied,
+                    new MasterSettings(quorum, downAfterMillis, failoverTimeoutMillis, parallelSyncs, rebootDownAfterMillis, hintMillis, failoverEmptied, notificationScript, clientReconfigScript, authUser, authPass, renames),
                     configEpoch,
                     leaderEpoch,
                     replicas,
-                    sentinels,
-                    renames);
+                    sentinels);
         }
     }
 }

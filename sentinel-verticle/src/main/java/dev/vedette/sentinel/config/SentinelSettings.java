@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.config;
 
+import dev.vedette.sentinel.decide.MasterSettings;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,80 +45,16 @@ public record SentinelSettings(
         masters = List.copyOf(masters);
     }
 
-    /** Returns a copy with a new resolve-hostnames value. */
-    public SentinelSettings resolvingHostnames(boolean newResolveHostnames) {
-        return new SentinelSettings(
-                myId,
-                currentEpoch,
-                denyScriptsReconfig,
-                newResolveHostnames,
-                announceHostnames,
-                announceIp,
-                announcePort,
-                sentinelUser,
-                sentinelPass,
-                masters);
-    }
 
-    /** Returns a copy with a new announce-hostnames value. */
-    public SentinelSettings announcingHostnames(boolean newAnnounceHostnames) {
-        return new SentinelSettings(
-                myId,
-                currentEpoch,
-                denyScriptsReconfig,
-                resolveHostnames,
-                newAnnounceHostnames,
-                announceIp,
-                announcePort,
-                sentinelUser,
-                sentinelPass,
-                masters);
-    }
 
-    /** Returns a copy with a new announce-ip value. */
-    public SentinelSettings announcingIp(String newAnnounceIp) {
-        return new SentinelSettings(
-                myId,
-                currentEpoch,
-                denyScriptsReconfig,
-                resolveHostnames,
-                announceHostnames,
-                newAnnounceIp,
-                announcePort,
-                sentinelUser,
-                sentinelPass,
-                masters);
-    }
 
-    /** Returns a copy with a new announce-port value. */
-    public SentinelSettings announcingPort(int newAnnouncePort) {
-        return new SentinelSettings(
-                myId,
-                currentEpoch,
-                denyScriptsReconfig,
-                resolveHostnames,
-                announceHostnames,
-                announceIp,
-                newAnnouncePort,
-                sentinelUser,
-                sentinelPass,
-                masters);
-    }
 
-    /** Returns a copy with new credentials for links to other sentinels. */
-    public SentinelSettings loggingInAs(@Nullable String newUser, @Nullable String newPass) {
-        return new SentinelSettings(
-                myId,
-                currentEpoch,
-                denyScriptsReconfig,
-                resolveHostnames,
-                announceHostnames,
-                announceIp,
-                announcePort,
-                newUser,
-                newPass,
-                masters);
-    }
+/** Returns a copy with one option of SENTINEL CONFIG SET changed. The value must be valid. */
+public SentinelSettings with(String option, String value) {
+String credential = value.isEmpty() ? null : value;
+return new SentinelSettings(myId, currentEpoch, denyScriptsReconfig, option.equals("resolve-hostnames") ? value.equalsIgnoreCase("yes") : resolveHostnames,
+option.equals("announce-hostnames") ? value.equalsIgnoreCase("yes") : announceHostnames, option.equals("announce-ip") ? value : announceIp, option.equals("announce-port") ? Integer.parseInt(value) : announcePort,
+option.equals("sentinel-user") ? credential : sentinelUser, option.equals("sentinel-pass") ? credential : sentinelPass, masters); }
 
     /** Returns a copy with the sentinel's persistent state: run ID, current epoch and masters. */
     public SentinelSettings holding(String newId, long newEpoch, List<Master> newMasters) {
@@ -140,49 +77,25 @@ public record SentinelSettings(
      * @param name the name that clients use to look up the master
      * @param host an IP address or host name
      * @param port 0 to 65535
-     * @param quorum how many sentinels must agree that the master is down
-     * @param downAfterMillis how long an instance may be unresponsive before it is considered down
-     * @param failoverTimeoutMillis the timeout for each phase of a failover
-     * @param parallelSyncs how many replicas are reconfigured at a time
-     * @param notificationScript a path relative to {@code dir}, or null
-     * @param clientReconfigScript a path relative to {@code dir}, or null
-     * @param authUser the user name for the data nodes, or null
-     * @param authPass the password for the data nodes, or null
-     * @param rebootDownAfterMillis how long a rebooted master may load before it is considered down; 0 disables the
-     *     limit
-     * @param hintMillis the shorter down-after timeout after a hint that the process has exited; 0 disables it
-     * @param failoverEmptied true to fail over a master that restarted without its data
+     * @param options the options that SENTINEL SET can change
      * @param configEpoch the epoch in which the master's address was set
      * @param leaderEpoch the epoch of this sentinel's last vote for this master
      * @param knownReplicas all replicas discovered since the last SENTINEL RESET
      * @param knownSentinels all other sentinels discovered since the last SENTINEL RESET
-     * @param renamedCommands the command renames on the data nodes, from original name to new name
      */
     public record Master(
             String name,
             String host,
             int port,
-            int quorum,
-            long downAfterMillis,
-            long failoverTimeoutMillis,
-            int parallelSyncs,
-            @Nullable String notificationScript,
-            @Nullable String clientReconfigScript,
-            @Nullable String authUser,
-            @Nullable String authPass,
-            long rebootDownAfterMillis,
-            long hintMillis,
-            boolean failoverEmptied,
+            MasterSettings options,
             long configEpoch,
             long leaderEpoch,
             List<Address> knownReplicas,
-            List<KnownSentinel> knownSentinels,
-            Map<String, String> renamedCommands) {
+            List<KnownSentinel> knownSentinels) {
 
         public Master {
             knownReplicas = List.copyOf(knownReplicas);
             knownSentinels = List.copyOf(knownSentinels);
-            renamedCommands = Collections.unmodifiableMap(new LinkedHashMap<>(renamedCommands));
         }
     }
 

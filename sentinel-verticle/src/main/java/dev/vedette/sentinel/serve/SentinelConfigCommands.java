@@ -83,13 +83,12 @@ final class SentinelConfigCommands {
                 call.answer(SentinelArguments.controlCharactersIn("'announce-ip'"));
                 return;
             }
-            Optional<SentinelSettings> changed = changed(settings, option, value);
-            if (changed.isEmpty()) {
+            if (!isValid(option, value)) {
                 call.answer(ReplyValues.error(
                         "Invalid value '" + value + "' to SENTINEL CONFIG SET '" + call.word(i) + "'"));
                 return;
             }
-            settings = changed.get();
+            settings = settings.with(option, value);
         }
         access.use(settings);
         Optional.ofNullable(given.get("loglevel")).map(ByteText::lower).ifPresent(access::setLogLevel);
@@ -99,26 +98,16 @@ final class SentinelConfigCommands {
         }
     }
 
-    /** Returns the settings with one option changed, or empty if the value is invalid. */
-    private static Optional<SentinelSettings> changed(SentinelSettings settings, String option, String value) {
-        return switch (option) {
-            case "resolve-hostnames" -> SentinelArguments.yesOrNo(value).map(settings::resolvingHostnames);
-            case "announce-hostnames" -> SentinelArguments.yesOrNo(value).map(settings::announcingHostnames);
-            case "announce-ip" -> Optional.of(settings.announcingIp(value));
-            case "announce-port" ->
-                SentinelArguments.integer(value)
-                        .filter(port -> port >= 0 && port <= 65535)
-                        .map(port -> settings.announcingPort(port.intValue()));
-            case "sentinel-user" ->
-                Optional.of(settings.loggingInAs(value.isEmpty() ? null : value, settings.sentinelPass()));
-            case "sentinel-pass" ->
-                Optional.of(settings.loggingInAs(settings.sentinelUser(), value.isEmpty() ? null : value));
-            // An ordinary directive (loglevel), which is not among the settings.
+    private static boolean isValid(String option, String value) { return switch (option) {
+case "resolve-hostnames", "announce-hostnames" -> SentinelArguments.yesOrNo(value).isPresent();
+case "announce-ip", "sentinel-user", "sentinel-pass" -> true;
+case "announce-port" -> SentinelArguments.integer(value).filter(port -> port >= 0 && port <= 65535).isPresent();
+// An ordinary directive (loglevel), which is not among the settings.
             default ->
                 Optional.ofNullable(Directives.find(option))
                         .filter(directive -> directive.readLine(List.of(value), directive.defaultValue())
                                 instanceof ParsedValue.Accepted)
-                        .map(directive -> settings);
+                        .isPresent();
         };
     }
 

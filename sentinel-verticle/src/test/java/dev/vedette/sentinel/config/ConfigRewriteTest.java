@@ -50,22 +50,7 @@ class ConfigRewriteTest {
                 old.name(),
                 old.host(),
                 port,
-                old.quorum(),
-                old.downAfterMillis(),
-                old.failoverTimeoutMillis(),
-                old.parallelSyncs(),
-                null,
-                null,
-                null,
-                old.authPass(),
-                0,
-                0,
-                true,
-                5,
-                5,
-                replicas,
-                sentinels,
-                Map.of());
+                old.options(), 5, 5, replicas, sentinels);
     }
 
     /** The expected text is that of redis-sentinel 7.0.15, except for the order of its first three generated lines. */
@@ -202,7 +187,7 @@ class ConfigRewriteTest {
                     ByteText.bytes("# f\u00fcr\nsentinel monitor m 10.0.0.1 1 1\nsentinel auth-pass m " + password));
             for (int round = 0; round < 2; round++) {
                 SentinelConfig config = read(new ConfigFile(file).read());
-                assertEquals(password, config.settings().masters().getFirst().authPass());
+                assertEquals(password, config.settings().masters().getFirst().options().authPass());
                 new ConfigFile(file).rewrite(config);
             }
             assertTrue(ByteText.of(Files.readAllBytes(file)).startsWith("# f\u00fcr\nsentinel monitor m "));
@@ -225,7 +210,7 @@ class ConfigRewriteTest {
         assertEquals("secret", again.requirepass().orElseThrow());
         assertEquals(List.of(List.of("app", "on", ">new")), again.users());
         SentinelSettings.Master master = again.settings().masters().getFirst();
-        assertEquals(List.of("10.0.0.2", "p"), List.of(master.host(), String.valueOf(master.authPass())));
-        assertEquals(config.settings().masters().getFirst().renamedCommands(), master.renamedCommands());
+        assertEquals(List.of("10.0.0.2", "p"), List.of(master.host(), String.valueOf(master.options().authPass())));
+        assertEquals(config.settings().masters().getFirst().options().renamedCommands(), master.options().renamedCommands());
     }
 }

@@ -77,13 +77,13 @@ class SentinelConfigReaderTest {
         assertEquals(7, settings.announcePort());
         assertEquals("abcdefabcdefabcdefabcdefabcdefabcdefabcd", settings.myId());
         assertEquals(7, settings.currentEpoch());
-        assertEquals(2000, master.downAfterMillis());
-        assertEquals(180_000, master.failoverTimeoutMillis());
-        assertEquals(300, master.hintMillis());
-        assertFalse(master.failoverEmptied());
-        assertEquals("a b", master.authPass());
+        assertEquals(2000, master.options().downAfterMs());
+        assertEquals(180_000, master.options().failoverTimeoutMs());
+        assertEquals(300, master.options().hintMs());
+        assertFalse(master.options().failoverEmptied());
+        assertEquals("a b", master.options().authPass());
         assertEquals(6, master.leaderEpoch());
-        assertEquals(Map.of("config", "secret"), master.renamedCommands());
+        assertEquals(Map.of("config", "secret"), master.options().renamedCommands());
         assertEquals(List.of(new SentinelSettings.Address("10.0.0.3", 6380)), master.knownReplicas());
         assertEquals(26380, master.knownSentinels().getFirst().address().port());
     }
