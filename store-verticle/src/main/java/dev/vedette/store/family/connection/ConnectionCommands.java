@@ -48,58 +48,48 @@ public final class ConnectionCommands {
     public List<Command> family() {
         return List.of(
                 users.command(login.auth()),
-                command("echo", "Returns the given text.")
+                connection("echo", "Returns the given text.")
                         .since("1.0.0")
                         .complexity("O(1)")
-                        .group("connection")
                         .arity(2)
                         .flags(LOADING, STALE, FAST)
-                        .acl(AclCategory.CONNECTION)
                         .runs(call -> bulk(call, 1)),
-                command("hello", "Negotiates the protocol version, and optionally authenticates and names the client.")
+                connection("hello", "Negotiates the protocol version, and optionally authenticates and names the client.")
                         .since("6.0.0")
                         .complexity("O(1)")
-                        .group("connection")
                         .arity(-1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, SENTINEL, ALLOW_BUSY)
-                        .acl(AclCategory.CONNECTION)
                         .secrets(ConnectionCommands::isHelloSecret)
                         .runs(this::hello),
-                command("ping", "Returns PONG, or the given text.")
+                connection("ping", "Returns PONG, or the given text.")
                         .since("1.0.0")
                         .complexity("O(1)")
-                        .group("connection")
                         .arity(-1)
                         .flags(FAST, SENTINEL)
-                        .acl(AclCategory.CONNECTION)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
                         .runs(ConnectionCommands::ping),
-                command("quit", "Closes the connection.")
+                connection("quit", "Closes the connection.")
                         .since("1.0.0")
                         .complexity("O(1)")
-                        .group("connection")
                         .arity(-1)
                         .flags(ALLOW_BUSY, NOSCRIPT, LOADING, STALE, FAST, NO_AUTH)
-                        .acl(AclCategory.CONNECTION)
                         .runs(ConnectionCommands::quit),
-                command("reset", "Resets the connection to its initial state.")
+                connection("reset", "Resets the connection to its initial state.")
                         .since("6.2.0")
                         .complexity("O(1)")
-                        .group("connection")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
-                        .acl(AclCategory.CONNECTION)
                         .runs(this::reset),
-                command("select", "Selects the database for this connection.")
+                connection("select", "Selects the database for this connection.")
                         .since("1.0.0")
                         .complexity("O(1)")
-                        .group("connection")
                         .arity(2)
                         .flags(LOADING, STALE, FAST)
-                        .acl(AclCategory.CONNECTION)
                         .databases(DatabaseUse.at(1))
                         .runs(ConnectionCommands::select));
     }
+
+private static Command connection(String name, String summary) { return command(name, summary).group("connection").acl(AclCategory.CONNECTION); }
 
     private static void bulk(Call call, int arg) {
         Args args = call.args();

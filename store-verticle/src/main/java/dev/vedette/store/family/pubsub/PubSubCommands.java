@@ -41,28 +41,25 @@ public final class PubSubCommands {
 
     public List<Command> family() {
         return List.of(
-                command("psubscribe", "Subscribes to all channels whose names match a pattern.")
+                pubsub("psubscribe", "Subscribes to all channels whose names match a pattern.")
                         .since("2.0.0")
                         .complexity("O(N) for N patterns.")
-                        .group("pubsub")
                         .arity(-2)
                         .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
                         .channels(Command.Channels.ALL_PATTERNS)
                         .runs(call -> subscribe(call, Kind.PATTERN)),
-                command("publish", "Sends a message to a channel.")
+                pubsub("publish", "Sends a message to a channel.")
                         .since("2.0.0")
                         .complexity(
                                 "O(N+M) for N subscribers of the channel and M patterns subscribed to by any client.")
-                        .group("pubsub")
                         .arity(3)
                         .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE, SENTINEL)
                         .flagFinder((args, declared) -> isHello(args) ? declared & ~MAY_REPLICATE.bit() : declared)
                         .channels(Command.Channels.FIRST)
                         .runs(this::publish),
-                command("pubsub", "Inspects channels and subscriptions. See the subcommands.")
+                pubsub("pubsub", "Inspects channels and subscriptions. See the subcommands.")
                         .since("2.8.0")
                         .complexity("Depends on the subcommand.")
-                        .group("pubsub")
                         .arity(-2)
                         .sub(
                                 list("channels", "2.8.0", Kind.CHANNEL, "Lists the channels that have subscribers.")
@@ -81,10 +78,9 @@ public final class PubSubCommands {
                                                 "SHARDNUMSUB [<shardchannel> ...]",
                                                 "    Count the subscribers of shard channels.")
                                         .group("pubsub"),
-                                command("numpat", "Counts the distinct patterns that have subscribers.")
+                                pubsub("numpat", "Counts the distinct patterns that have subscribers.")
                                         .since("2.8.0")
                                         .complexity("O(1)")
-                                        .group("pubsub")
                                         .arity(2)
                                         .flags(PUBSUB, LOADING, STALE)
                                         .runs(this::countPatterns),
@@ -98,69 +94,63 @@ public final class PubSubCommands {
                                         .complexity("O(N) for N shard channels with subscribers."),
                                 count("shardnumsub", "7.0.0", Kind.SHARD, "Counts the subscribers of shard channels.")
                                         .complexity("O(N) for N shard channels given.")),
-                command("punsubscribe", "Unsubscribes from patterns.")
+                pubsub("punsubscribe", "Unsubscribes from patterns.")
                         .since("2.0.0")
                         .complexity("O(N) for N patterns.")
-                        .group("pubsub")
                         .arity(-1)
                         .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
                         .runs(call -> unsubscribe(call, Kind.PATTERN)),
-                command("spublish", "Sends a message to a shard channel.")
+                pubsub("spublish", "Sends a message to a shard channel.")
                         .since("7.0.0")
                         .complexity("O(N) for N subscribers of the shard channel.")
-                        .group("pubsub")
                         .arity(3)
                         .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
                         .keys(at(1, NOT_KEY))
                         .channels(Command.Channels.FIRST)
                         .runs(this::publishShard),
-                command("ssubscribe", "Subscribes to shard channels.")
+                pubsub("ssubscribe", "Subscribes to shard channels.")
                         .since("7.0.0")
                         .complexity("O(N) for N shard channels.")
-                        .group("pubsub")
                         .arity(-2)
                         .flags(PUBSUB, NOSCRIPT, LOADING, STALE)
                         .keys(range(1, -1, 1, NOT_KEY))
                         .channels(Command.Channels.ALL)
                         .runs(this::subscribeShard),
-                command("subscribe", "Subscribes to channels.")
+                pubsub("subscribe", "Subscribes to channels.")
                         .since("2.0.0")
                         .complexity("O(N) for N channels.")
-                        .group("pubsub")
                         .arity(-2)
                         .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
                         .channels(Command.Channels.ALL)
                         .runs(call -> subscribe(call, Kind.CHANNEL)),
-                command("sunsubscribe", "Unsubscribes from shard channels.")
+                pubsub("sunsubscribe", "Unsubscribes from shard channels.")
                         .since("7.0.0")
                         .complexity("O(N) for N shard channels.")
-                        .group("pubsub")
                         .arity(-1)
                         .flags(PUBSUB, NOSCRIPT, LOADING, STALE)
                         .keys(range(1, -1, 1, NOT_KEY))
                         .runs(call -> unsubscribe(call, Kind.SHARD)),
-                command("unsubscribe", "Unsubscribes from channels.")
+                pubsub("unsubscribe", "Unsubscribes from channels.")
                         .since("2.0.0")
                         .complexity("O(N) for N channels.")
-                        .group("pubsub")
                         .arity(-1)
                         .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
                         .runs(call -> unsubscribe(call, Kind.CHANNEL)));
     }
 
+private static Command pubsub(String name, String summary) { return command(name, summary).group("pubsub"); }
+
     private Command list(String name, String since, Kind kind, String summary) {
-        return command(name, summary)
+        return pubsub(name, summary)
                 .since(since)
-                .group("pubsub")
                 .arity(-2)
                 .flags(PUBSUB, LOADING, STALE)
                 .runs(call -> listChannels(call, kind));
     }
 
     private Command count(String name, String since, Kind kind, String summary) {
-        return command(name, summary)
+        return pubsub(name, summary)
                 .since(since)
-                .group("pubsub")
                 .arity(-2)
                 .flags(PUBSUB, LOADING, STALE)
                 .runs(call -> countSubscribers(call, kind));

@@ -37,48 +37,40 @@ public final class TransactionCommands {
 
     public List<Command> family() {
         return List.of(
-                command("discard", "Abandons a transaction and drops its queued commands.")
+                transaction("discard", "Abandons a transaction and drops its queued commands.")
                         .since("2.0.0")
                         .complexity("O(N) for N queued commands.")
-                        .group("transactions")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                        .acl(AclCategory.TRANSACTION)
                         .runs(this::discard),
-                command("exec", "Runs the commands queued since MULTI atomically.")
+                transaction("exec", "Runs the commands queued since MULTI atomically.")
                         .since("1.2.0")
                         .complexity("The sum of the queued commands.")
-                        .group("transactions")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG)
-                        .acl(AclCategory.TRANSACTION)
                         .runs(this::exec),
-                command("multi", "Starts a transaction: later commands are queued until EXEC.")
+                transaction("multi", "Starts a transaction: later commands are queued until EXEC.")
                         .since("1.2.0")
                         .complexity("O(1)")
-                        .group("transactions")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                        .acl(AclCategory.TRANSACTION)
                         .runs(TransactionCommands::multi),
-                command("unwatch", "Stops watching all keys.")
+                transaction("unwatch", "Stops watching all keys.")
                         .since("2.2.0")
                         .complexity("O(1)")
-                        .group("transactions")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                        .acl(AclCategory.TRANSACTION)
                         .runs(this::unwatch),
-                command("watch", "Watches keys, so that the next EXEC aborts if one of them changes.")
+                transaction("watch", "Watches keys, so that the next EXEC aborts if one of them changes.")
                         .since("2.2.0")
                         .complexity("O(N) for N keys.")
-                        .group("transactions")
                         .arity(-2)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                        .acl(AclCategory.TRANSACTION)
                         .keys(range(1, -1, 1, PROBE))
                         .runs(this::watch));
     }
+
+private static Command transaction(String name, String summary) { return command(name, summary).group("transactions").acl(AclCategory.TRANSACTION); }
 
     private static void multi(Call call) {
         Session session = call.session();

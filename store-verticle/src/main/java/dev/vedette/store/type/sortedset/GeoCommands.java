@@ -28,96 +28,76 @@ import org.jspecify.annotations.Nullable;
 final class GeoCommands {
 
     public static final List<Command> FAMILY = List.of(
-            command("geoadd", "Adds named locations to a geo index, or moves existing ones.")
+            geo("geoadd", "Adds named locations to a geo index, or moves existing ones.")
                     .since("3.2.0")
                     .complexity("O(log(N)) per member added to a set of N.")
-                    .group("geo")
                     .arity(-5)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, UPDATE))
                     .runs(GeoCommands::geoadd),
-            command("geodist", "Returns the distance between two members of a geo index.")
+            geo("geodist", "Returns the distance between two members of a geo index.")
                     .since("3.2.0")
                     .complexity("O(log(N))")
-                    .group("geo")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, READ))
                     .runs(GeoCommands::geodist),
-            command("geohash", "Returns the geohash strings of members of a geo index.")
+            geo("geohash", "Returns the geohash strings of members of a geo index.")
                     .since("3.2.0")
                     .complexity("O(N) for N members requested.")
-                    .group("geo")
                     .arity(-2)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, READ))
                     .runs(GeoCommands::geohash),
-            command("geopos", "Returns the longitude and latitude of members of a geo index.")
+            geo("geopos", "Returns the longitude and latitude of members of a geo index.")
                     .since("3.2.0")
                     .complexity("O(N) for N members requested.")
-                    .group("geo")
                     .arity(-2)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, READ))
                     .runs(GeoCommands::geopos),
-            command("geosearch", "Finds the members of a geo index within a circle or a box.")
+            geo("geosearch", "Finds the members of a geo index within a circle or a box.")
                     .since("6.2.0")
                     .complexity("O(N+log(M)) for N members in the shape's bounding box and M in the set.")
-                    .group("geo")
                     .arity(-7)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, READ))
                     .runs(GeoCommands::geosearch),
-            command(
+            geo(
                             "geosearchstore",
                             "Finds the members of a geo index within a circle or a box and stores them at a key.")
                     .since("6.2.0")
                     .complexity("O(N+log(M)) for N members in the shape's bounding box and M in the set.")
-                    .group("geo")
                     .arity(-8)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, OVERWRITE), at(2, READ))
                     .runs(GeoCommands::geosearchstore),
-            command("georadius", "Finds or stores the members of a geo index within a radius of a point.")
+            geo("georadius", "Finds or stores the members of a geo index within a radius of a point.")
                     .since("3.2.0")
                     .complexity("O(N+log(M)) for N members in the circle's bounding box and M in the set.")
-                    .group("geo")
                     .arity(-6)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, READ), after("STORE", 6, OVERWRITE), after("STOREDIST", 6, OVERWRITE))
                     .runs(GeoCommands::georadius),
-            command("georadius_ro", "Finds the members of a geo index within a radius of a point.")
+            geo("georadius_ro", "Finds the members of a geo index within a radius of a point.")
                     .since("3.2.10")
                     .complexity("O(N+log(M)) for N members in the circle's bounding box and M in the set.")
-                    .group("geo")
                     .arity(-6)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, READ))
                     .runs(GeoCommands::georadiusReadOnly),
-            command("georadiusbymember", "Finds or stores the members of a geo index within a radius of a member.")
+            geo("georadiusbymember", "Finds or stores the members of a geo index within a radius of a member.")
                     .since("3.2.0")
                     .complexity("O(N+log(M)) for N members in the circle's bounding box and M in the set.")
-                    .group("geo")
                     .arity(-5)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, READ), after("STORE", 5, OVERWRITE), after("STOREDIST", 5, OVERWRITE))
                     .runs(GeoCommands::georadiusbymember),
-            command("georadiusbymember_ro", "Finds the members of a geo index within a radius of a member.")
+            geo("georadiusbymember_ro", "Finds the members of a geo index within a radius of a member.")
                     .since("3.2.10")
                     .complexity("O(N+log(M)) for N members in the circle's bounding box and M in the set.")
-                    .group("geo")
                     .arity(-5)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.GEO)
                     .keys(at(1, READ))
                     .runs(GeoCommands::georadiusbymemberReadOnly));
 
@@ -129,6 +109,8 @@ final class GeoCommands {
     private static final double DISTANCE_SCALE = 10_000;
 
     private GeoCommands() {}
+
+private static Command geo(String name, String summary) { return command(name, summary).group("geo").acl(AclCategory.GEO); }
 
     // ------------------------------------------------------------------ coordinates, units and distances
 

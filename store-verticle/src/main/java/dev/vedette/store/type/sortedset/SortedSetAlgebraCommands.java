@@ -1,5 +1,6 @@
 package dev.vedette.store.type.sortedset;
 
+import static dev.vedette.store.type.sortedset.SortedSetCommands.zset;
 import static dev.vedette.commands.KeySpec.OVERWRITE;
 import static dev.vedette.commands.KeySpec.READ;
 import static dev.vedette.commands.KeySpec.at;
@@ -21,69 +22,55 @@ import org.jspecify.annotations.Nullable;
 final class SortedSetAlgebraCommands {
 
     public static final List<Command> FAMILY = List.of(
-            command("zunion", "Computes the union of sorted sets, aggregating the scores.")
+            zset("zunion", "Computes the union of sorted sets, aggregating the scores.")
                     .since("6.2.0")
                     .complexity("O(N+M*log(M)) for N members in all sets and M in the result.")
-                    .group("sorted-set")
                     .arity(-3)
                     .flags(CommandFlag.READONLY, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(counted(1, READ))
                     .runs(SortedSetAlgebraCommands::zunion),
-            command("zunionstore", "Computes the union of sorted sets and stores it at a key.")
+            zset("zunionstore", "Computes the union of sorted sets and stores it at a key.")
                     .since("2.0.0")
                     .complexity("O(N+M*log(M)) for N members in all sets and M in the result.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, OVERWRITE), counted(2, READ))
                     .runs(SortedSetAlgebraCommands::zunionstore),
-            command("zinter", "Computes the intersection of sorted sets, aggregating the scores.")
+            zset("zinter", "Computes the intersection of sorted sets, aggregating the scores.")
                     .since("6.2.0")
                     .complexity(
                             "O(N*K+M*log(M)) for K sets, the smallest of which has N members, and M members in the result.")
-                    .group("sorted-set")
                     .arity(-3)
                     .flags(CommandFlag.READONLY, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(counted(1, READ))
                     .runs(SortedSetAlgebraCommands::zinter),
-            command("zinterstore", "Computes the intersection of sorted sets and stores it at a key.")
+            zset("zinterstore", "Computes the intersection of sorted sets and stores it at a key.")
                     .since("2.0.0")
                     .complexity(
                             "O(N*K+M*log(M)) for K sets, the smallest of which has N members, and M members in the result.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, OVERWRITE), counted(2, READ))
                     .runs(SortedSetAlgebraCommands::zinterstore),
-            command("zintercard", "Counts the members in the intersection of sorted sets, up to an optional limit.")
+            zset("zintercard", "Counts the members in the intersection of sorted sets, up to an optional limit.")
                     .since("7.0.0")
                     .complexity("O(N*K) for K sets, the smallest of which has N members.")
-                    .group("sorted-set")
                     .arity(-3)
                     .flags(CommandFlag.READONLY, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(counted(1, READ))
                     .runs(SortedSetAlgebraCommands::zintercard),
-            command("zdiff", "Returns the members of the first sorted set that are in none of the others.")
+            zset("zdiff", "Returns the members of the first sorted set that are in none of the others.")
                     .since("6.2.0")
                     .complexity("O(N+M*log(M)) for N members in all sets and M in the result.")
-                    .group("sorted-set")
                     .arity(-3)
                     .flags(CommandFlag.READONLY, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(counted(1, READ))
                     .runs(SortedSetAlgebraCommands::zdiff),
-            command("zdiffstore", "Stores the members of the first sorted set that are in none of the others.")
+            zset("zdiffstore", "Stores the members of the first sorted set that are in none of the others.")
                     .since("6.2.0")
                     .complexity("O(N+M*log(M)) for N members in all sets and M in the result.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.MOVABLEKEYS)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, OVERWRITE), counted(2, READ))
                     .runs(SortedSetAlgebraCommands::zdiffstore));
 

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.sortedset;
 
+import static dev.vedette.store.type.sortedset.SortedSetCommands.zset;
 import static dev.vedette.commands.KeySpec.DELETE;
 import static dev.vedette.commands.KeySpec.OVERWRITE;
 import static dev.vedette.commands.KeySpec.READ;
@@ -23,100 +24,80 @@ import org.jspecify.annotations.Nullable;
 final class SortedSetRangeCommands {
 
     public static final List<Command> FAMILY = List.of(
-            command(
+            zset(
                             "zrange",
                             "Reads a range of a sorted set by rank, by score or lexicographically, in either direction.")
                     .since("1.2.0")
                     .complexity("O(log(N)+M) for M members returned from a set of N.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, READ))
                     .runs(SortedSetRangeCommands::zrange),
-            command("zrevrange", "Reads a range of a sorted set by rank, highest score first.")
+            zset("zrevrange", "Reads a range of a sorted set by rank, highest score first.")
                     .since("1.2.0")
                     .complexity("O(log(N)+M) for M members returned from a set of N.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, READ))
                     .runs(SortedSetRangeCommands::zrevrange),
-            command("zrangebyscore", "Reads the sorted set members in a score range, lowest score first.")
+            zset("zrangebyscore", "Reads the sorted set members in a score range, lowest score first.")
                     .since("1.0.5")
                     .complexity("O(log(N)+M) for a set of N members and M returned or skipped by LIMIT.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, READ))
                     .runs(SortedSetRangeCommands::zrangebyscore),
-            command("zrevrangebyscore", "Reads the sorted set members in a score range, highest score first.")
+            zset("zrevrangebyscore", "Reads the sorted set members in a score range, highest score first.")
                     .since("2.2.0")
                     .complexity("O(log(N)+M) for a set of N members and M returned or skipped by LIMIT.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, READ))
                     .runs(SortedSetRangeCommands::zrevrangebyscore),
-            command("zrangebylex", "Reads the sorted set members in a lexicographic range. All scores must be equal.")
+            zset("zrangebylex", "Reads the sorted set members in a lexicographic range. All scores must be equal.")
                     .since("2.8.9")
                     .complexity("O(log(N)+M) for a set of N members and M returned or skipped by LIMIT.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, READ))
                     .runs(SortedSetRangeCommands::zrangebylex),
-            command(
+            zset(
                             "zrevrangebylex",
                             "Reads the sorted set members in a lexicographic range, in reverse. All scores must be equal.")
                     .since("2.8.9")
                     .complexity("O(log(N)+M) for a set of N members and M returned or skipped by LIMIT.")
-                    .group("sorted-set")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, READ))
                     .runs(SortedSetRangeCommands::zrevrangebylex),
-            command("zrangestore", "Copies a range of a sorted set to another key.")
+            zset("zrangestore", "Copies a range of a sorted set to another key.")
                     .since("6.2.0")
                     .complexity("O(log(N)+M) for M members copied from a set of N.")
-                    .group("sorted-set")
                     .arity(-5)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, OVERWRITE), at(2, READ))
                     .runs(SortedSetRangeCommands::zrangestore),
-            command("zremrangebyrank", "Removes the sorted set members in a rank range.")
+            zset("zremrangebyrank", "Removes the sorted set members in a rank range.")
                     .since("2.0.0")
                     .complexity("O(log(N)+M) for M members removed from a set of N.")
-                    .group("sorted-set")
                     .arity(4)
                     .flags(CommandFlag.WRITE)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, DELETE))
                     .runs(SortedSetRangeCommands::zremrangebyrank),
-            command("zremrangebyscore", "Removes the sorted set members in a score range.")
+            zset("zremrangebyscore", "Removes the sorted set members in a score range.")
                     .since("1.2.0")
                     .complexity("O(log(N)+M) for M members removed from a set of N.")
-                    .group("sorted-set")
                     .arity(4)
                     .flags(CommandFlag.WRITE)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, DELETE))
                     .runs(SortedSetRangeCommands::zremrangebyscore),
-            command(
+            zset(
                             "zremrangebylex",
                             "Removes the sorted set members in a lexicographic range. All scores must be equal.")
                     .since("2.8.9")
                     .complexity("O(log(N)+M) for M members removed from a set of N.")
-                    .group("sorted-set")
                     .arity(4)
                     .flags(CommandFlag.WRITE)
-                    .acl(AclCategory.SORTEDSET)
                     .keys(at(1, DELETE))
                     .runs(SortedSetRangeCommands::zremrangebylex));
 

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.string;
 
+import dev.vedette.commands.AclCategory;
 import static dev.vedette.commands.AclCategory.BITMAP;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
 import static dev.vedette.commands.CommandFlag.FAST;
@@ -31,72 +32,60 @@ final class BitCommands {
     private static final String PER_OPERATION = "O(1) per operation.";
 
     public static final List<Command> FAMILY = List.of(
-            command("setbit", "Sets or clears one bit of a string and returns its previous value.")
+            bitmap("setbit", "Sets or clears one bit of a string and returns its previous value.")
                     .since("2.2.0")
                     .arity(4)
                     .flags(WRITE, DENYOOM)
-                    .acl(BITMAP)
-                    .group("bitmap")
                     .keys(at(1, ACCESS_UPDATE))
                     .runs(BitCommands::setbit),
-            command("getbit", "Reads a bit of a string.")
+            bitmap("getbit", "Reads a bit of a string.")
                     .since("2.2.0")
                     .arity(3)
                     .flags(READONLY, FAST)
-                    .acl(BITMAP)
-                    .group("bitmap")
                     .keys(at(1, READ))
                     .runs(BitCommands::getbit),
-            command("bitcount", "Counts the 1 bits in a string or in a range of it.")
+            bitmap("bitcount", "Counts the 1 bits in a string or in a range of it.")
                     .since("2.6.0")
                     .complexity(LINEAR)
                     .arity(-2)
                     .flags(READONLY)
-                    .acl(BITMAP)
-                    .group("bitmap")
                     .keys(at(1, READ))
                     .runs(BitCommands::bitcount),
-            command("bitpos", "Finds the first 1 or 0 bit in a string or in a range of it.")
+            bitmap("bitpos", "Finds the first 1 or 0 bit in a string or in a range of it.")
                     .since("2.8.7")
                     .complexity(LINEAR)
                     .arity(-3)
                     .flags(READONLY)
-                    .acl(BITMAP)
-                    .group("bitmap")
                     .keys(at(1, READ))
                     .runs(BitCommands::bitpos),
-            command("bitop", "Combines strings with a bitwise operator and stores the result.")
+            bitmap("bitop", "Combines strings with a bitwise operator and stores the result.")
                     .since("2.6.0")
                     .complexity("O(N) for N bytes in all source strings.")
                     .arity(-4)
                     .flags(WRITE, DENYOOM)
-                    .acl(BITMAP)
-                    .group("bitmap")
                     .keys(at(2, OVERWRITE), range(3, -1, 1, READ))
                     .runs(BitCommands::bitop),
-            command("bitfield", "Reads, sets and increments integers of up to 64 bits within a string.")
+            bitmap("bitfield", "Reads, sets and increments integers of up to 64 bits within a string.")
                     .since("3.2.0")
                     .complexity(PER_OPERATION)
                     .arity(-2)
                     .flags(WRITE, DENYOOM)
-                    .acl(BITMAP)
-                    .group("bitmap")
                     .keys(at(1, VARIABLE_UPDATE))
                     .keyFlags(args -> Bitfield.onlyReads(args) ? READ : ACCESS_UPDATE)
                     .runs(call -> Bitfield.run(call, false)),
-            command("bitfield_ro", "Reads integers of up to 64 bits within a string.")
+            bitmap("bitfield_ro", "Reads integers of up to 64 bits within a string.")
                     .since("6.0.0")
                     .complexity(PER_OPERATION)
                     .arity(-2)
                     .flags(READONLY, FAST)
-                    .acl(BITMAP)
-                    .group("bitmap")
                     .keys(at(1, READ))
                     .runs(call -> Bitfield.run(call, true)));
 
     private static final byte[] EMPTY = {};
 
     private BitCommands() {}
+
+private static Command bitmap(String name, String summary) { return command(name, summary).group("bitmap").acl(AclCategory.BITMAP); }
 
     // ------------------------------------------------------------------ arguments and bytes
 

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.string;
 
+import static dev.vedette.store.type.string.StringCommands.string;
 import static dev.vedette.commands.AclCategory.STRING;
 import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.READONLY;
@@ -20,32 +21,26 @@ import java.util.List;
 final class ComparisonCommands {
 
     public static final List<Command> FAMILY = List.of(
-            command("delex", "Deletes a key, optionally only if its string value or digest meets a condition.")
+            string("delex", "Deletes a key, optionally only if its string value or digest meets a condition.")
                     .since("8.4.0")
                     .complexity("O(N) for a string of N bytes.")
                     .arity(-2)
                     .flags(WRITE, FAST)
-                    .acl(STRING)
-                    .group("string")
                     .keys(at(1, List.of("RW", "delete", "variable_flags")))
                     .keyFlags(args -> args.count() > 2 && Comparison.of(args, 2) != null ? DELETE : REMOVE)
                     .runs(ComparisonCommands::delex),
-            command("delifeq", "Deletes a key if it holds the given string.")
+            string("delifeq", "Deletes a key if it holds the given string.")
                     .since("9.0.0")
                     .complexity("O(N) for a string of N bytes.")
                     .arity(3)
                     .flags(WRITE, FAST)
-                    .acl(STRING)
-                    .group("string")
                     .keys(at(1, REMOVE))
                     .runs(ComparisonCommands::delifeq),
-            command("digest", "Returns the XXH3 hash of a string, for the IFDEQ and IFDNE conditions.")
+            string("digest", "Returns the XXH3 hash of a string, for the IFDEQ and IFDNE conditions.")
                     .since("8.4.0")
                     .complexity("O(N) for a string of N bytes.")
                     .arity(2)
                     .flags(READONLY, FAST)
-                    .acl(STRING)
-                    .group("string")
                     .keys(at(1, READ))
                     .runs(ComparisonCommands::digest));
 

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.string;
 
+import dev.vedette.commands.AclCategory;
 import static dev.vedette.commands.AclCategory.HYPERLOGLOG;
 import static dev.vedette.commands.CommandFlag.ADMIN;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
@@ -33,53 +34,45 @@ final class HyperLogLogCommands {
     private static final String CORRUPT = "INVALIDOBJ Corrupted HLL object detected";
 
     public static final List<Command> FAMILY = List.of(
-            command("pfadd", "Adds elements to a HyperLogLog and returns 1 if its estimate may have changed.")
+            hll("pfadd", "Adds elements to a HyperLogLog and returns 1 if its estimate may have changed.")
                     .since("2.8.9")
                     .complexity("O(1) per element.")
                     .arity(-2)
                     .flags(WRITE, DENYOOM, FAST)
-                    .acl(HYPERLOGLOG)
-                    .group("hyperloglog")
                     .keys(at(1, INSERT))
                     .runs(HyperLogLogCommands::pfadd),
-            command("pfcount", "Estimates the number of distinct elements in the union of HyperLogLogs.")
+            hll("pfcount", "Estimates the number of distinct elements in the union of HyperLogLogs.")
                     .since("2.8.9")
                     .complexity(
                             "O(1) for one key, because the estimate is cached; O(N) for N keys, with a large constant.")
                     .arity(-2)
                     .flags(READONLY, MAY_REPLICATE)
-                    .acl(HYPERLOGLOG)
-                    .group("hyperloglog")
                     .keys(range(1, -1, 1, ACCESS))
                     .runs(HyperLogLogCommands::pfcount),
-            command("pfmerge", "Merges several HyperLogLogs into one.")
+            hll("pfmerge", "Merges several HyperLogLogs into one.")
                     .since("2.8.9")
                     .complexity("O(N) for N keys, with a large constant.")
                     .arity(-2)
                     .flags(WRITE, DENYOOM)
-                    .acl(HYPERLOGLOG)
-                    .group("hyperloglog")
                     .keys(at(1, ACCESS_INSERT), range(2, -1, 1, READ))
                     .runs(HyperLogLogCommands::pfmerge),
-            command("pfdebug", "Inspects the encoding of a HyperLogLog. For tests.")
+            hll("pfdebug", "Inspects the encoding of a HyperLogLog. For tests.")
                     .since("2.8.9")
                     .complexity("")
                     .arity(3)
                     .flags(WRITE, DENYOOM, ADMIN)
-                    .acl(HYPERLOGLOG)
-                    .group("hyperloglog")
                     .keys(at(2, ACCESS))
                     .runs(HyperLogLogCommands::pfdebug),
-            command("pfselftest", "Checks the accuracy of HyperLogLog estimates. For tests; can take seconds.")
+            hll("pfselftest", "Checks the accuracy of HyperLogLog estimates. For tests; can take seconds.")
                     .since("2.8.9")
                     .complexity("")
                     .arity(1)
                     .flags(ADMIN)
-                    .acl(HYPERLOGLOG)
-                    .group("hyperloglog")
                     .runs(HyperLogLogCommands::pfselftest));
 
     private HyperLogLogCommands() {}
+
+private static Command hll(String name, String summary) { return command(name, summary).group("hyperloglog").acl(AclCategory.HYPERLOGLOG); }
 
     // ------------------------------------------------------------------ keys and sketches
 
