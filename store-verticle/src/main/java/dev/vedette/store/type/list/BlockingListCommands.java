@@ -1,5 +1,6 @@
 package dev.vedette.store.type.list;
 
+import dev.vedette.store.command.MultiPop;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
 import static dev.vedette.commands.KeySpec.INSERT;
 import static dev.vedette.commands.KeySpec.at;
@@ -71,78 +72,23 @@ final class BlockingListCommands {
 
     private BlockingListCommands() {}
 
-    /** Tries to pop from the list at one key argument. Returns true if it popped and replied. */
-    @FunctionalInterface
-    private interface PopAttempt {
-        boolean on(Call call, int arg);
-    }
 
     // ------------------------------------------------------------------ pops
 
     private static void popOrWait(Call call, Side side) {
         int timeoutArg = call.argc() - 1;
-        tryOrWait(call, timeoutArg, 1, timeoutArg, (again, arg) -> popWithKey(again, arg, side));
+        new MultiPop(1, timeoutArg, side == Side.RIGHT, 0).popOrWait(call, timeoutArg, ValueType.LIST, ListCommands::popWithKey);
     }
 
-    private static boolean popWithKey(Call call, int arg, Side side) {
-        ListValue list = call.write(arg, ListValue.class);
-        if (list == null) {
-            return false;
-        }
-        Args args = call.args();
-        Replies out = call.out();
-        out.array(2);
-        out.bulk(args.array(arg), args.offset(arg), args.length(arg));
-        ListCommands.replyEnd(out, list, side);
-        call.propagation().begin(2);
-        call.propagation().arg(side.popCommand());
-        call.propagation().copyArg(arg);
-        ListCommands.removePopped(call, arg, list, side, 1);
-        return true;
-    }
 
     private static void blmpop(Call call) {
-        ListCommands.MultiPop request = ListCommands.parseMultiPop(call, 2);
+        MultiPop request = MultiPop.parse(call, 2, "left", "right");
         if (request != null) {
-            tryOrWait(
-                    call,
-                    1,
-                    request.first(),
-                    request.first() + request.keys(),
-                    (again, arg) -> ListCommands.popWithKey(again, arg, request.side(), request.count()));
+            request.popOrWait(call, 1, ValueType.LIST, ListCommands::popWithKey);
         }
     }
 
-    /** Tries the key arguments {@code [first, end)} in order, and blocks the client on them if none has an element. */
-    private static void tryOrWait(Call call, int timeoutArg, int first, int end, PopAttempt attempt) {
-        long deadlineMillis = call.deadlineArg(timeoutArg);
-        for (int arg = first; arg < end && !call.failed(); arg++) {
-            if (attempt.on(call, arg)) {
-                return;
-            }
-        }
-        if (call.failed()) {
-            return;
-        }
-        if (!call.mayBlock()) {
-            call.out().nilArray();
-            return;
-        }
-        List<byte[]> keys = new ArrayList<>();
-        for (int arg = first; arg < end; arg++) {
-            keys.add(call.bytes(arg));
-        }
-        waitFor(call, keys, deadlineMillis, (again, key) -> attempt.on(again, argOf(again.args(), key, first, end)));
-    }
 
-    private static int argOf(Args args, byte[] key, int first, int end) {
-        for (int arg = first; arg < end; arg++) {
-            if (Arrays.equals(args.bytes(arg), key)) {
-                return arg;
-            }
-        }
-        throw new IllegalStateException("blocked on a key that is not among the command's arguments");
-    }
 
     // ------------------------------------------------------------------ moves
 
@@ -175,10 +121,9 @@ final class BlockingListCommands {
         } else if (!call.mayBlock()) {
             call.out().nil();
         } else {
-            waitFor(call, List.of(call.bytes(1)), deadlineMillis, (again, key) -> {
+            call.waitForKeys(List.of(call.bytes(1)), ValueType.LIST, deadlineMillis, (again, key) -> {
                 move(again, from, to, true);
-                return true;
-            });
+                return true; }, session -> session.replies().nilArray());
         }
     }
 
@@ -208,12 +153,4 @@ final class BlockingListCommands {
         }
     }
 
-    private static void waitFor(Call call, List<byte[]> keys, long deadlineMillis, BlockedClients.Attempt attempt) {
-        call.waitForKeys(
-                keys,
-                ValueType.LIST,
-                deadlineMillis,
-                attempt,
-                session -> session.replies().nilArray());
-    }
 }

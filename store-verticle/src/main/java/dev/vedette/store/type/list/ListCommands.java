@@ -1,5 +1,6 @@
 package dev.vedette.store.type.list;
 
+import dev.vedette.store.command.MultiPop;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
 import static dev.vedette.commands.KeySpec.DELETE;
 import static dev.vedette.commands.KeySpec.INSERT;
@@ -240,71 +241,16 @@ final class ListCommands {
 
     // ------------------------------------------------------------------ several keys
 
-    /**
-     * The arguments of LMPOP and BLMPOP: {@code keys} key arguments starting at {@code first}, the side and the count.
-     */
-    record MultiPop(int first, int keys, Side side, long count) {}
 
     private static void lmpop(Call call) {
-        MultiPop request = parseMultiPop(call, 1);
-        if (request == null) {
-            return;
-        }
-        for (int arg = request.first; arg < request.first + request.keys; arg++) {
-            if (popWithKey(call, arg, request.side, request.count) || call.failed()) {
-                return;
-            }
-        }
-        call.out().nilArray();
+        MultiPop request = MultiPop.parse(call, 1, "left", "right"); if (request != null) { request.popOrNil(call, ListCommands::popWithKey); }
     }
 
-    /** Parses {@code numkeys key ... LEFT|RIGHT [COUNT n]}. Replies with an error and returns null if it is invalid. */
-    static @Nullable MultiPop parseMultiPop(Call call, int countArg) {
-        Args args = call.args();
-        long keys = call.integerArg(countArg, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
-        if (call.failed()) {
-            return null;
-        }
-        if (keys > args.count() - countArg - 2) {
-            call.fail(Errors.SYNTAX);
-            return null;
-        }
-        int first = countArg + 1;
-        int sideArg = first + (int) keys;
-        Side side = Side.of(call, sideArg);
-        long count = -1;
-        for (int i = sideArg + 1; i < args.count() && !call.failed(); i++) {
-            if (count == -1 && args.is(i, "count") && i + 1 < args.count()) {
-                count = call.integerArg(++i, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
-            } else {
-                call.fail(Errors.SYNTAX);
-            }
-        }
-        return call.failed() ? null : new MultiPop(first, (int) keys, side, count == -1 ? 1 : count);
-    }
 
-    /**
-     * Pops elements from the list at {@code arg} and replies with the key and the elements. Returns false if the key is
-     * missing, or has the wrong type (WRONGTYPE has then been sent).
-     */
-    static boolean popWithKey(Call call, int arg, Side side, long count) {
-        ListValue list = call.write(arg, ListValue.class);
-        if (list == null) {
-            return false;
-        }
-        Args args = call.args();
-        long taken = Math.min(count, list.size());
-        Replies out = call.out();
-        out.array(2);
-        out.bulk(args.array(arg), args.offset(arg), args.length(arg));
-        replyPopped(out, list, side, taken);
-        call.propagation().begin(3);
-        call.propagation().arg(side.popCommand());
-        call.propagation().copyArg(arg);
-        call.propagation().integer(taken);
-        removePopped(call, arg, list, side, taken);
-        return true;
-    }
+/** Pops from one key, and replies with the key and the elements; see {@link MultiPop.Attempt}. */
+static boolean popWithKey(Call call, int arg, MultiPop request) { ListValue list = call.write(arg, ListValue.class); if (list == null) { return false; } Args args = call.args();
+Side side = request.high() ? Side.RIGHT : Side.LEFT; boolean counted = request.count() > 0; long taken = counted ? Math.min(request.count(), list.size()) : 1; Replies out = call.out(); out.array(2); out.bulk(args.array(arg), args.offset(arg), args.length(arg));
+if (counted) { replyPopped(out, list, side, taken); } else { replyEnd(out, list, side); } call.propagation().begin(counted ? 3 : 2); call.propagation().arg(side.popCommand()); call.propagation().copyArg(arg); if (counted) { call.propagation().integer(taken); } removePopped(call, arg, list, side, taken); return true; }
 
     // ------------------------------------------------------------------ reading
 

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.sortedset;
 
+import dev.vedette.store.command.MultiPop;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.NotifyClass;
@@ -79,47 +80,7 @@ final class SortedSetPops {
 
     // ------------------------------------------------------------------ multi-key pops
 
-    /**
-     * The parsed arguments of BZPOPMIN, BZPOPMAX, ZMPOP and BZMPOP.
-     *
-     * @param firstKey index of the first key argument
-     * @param endKey index after the last key argument
-     * @param count maximum number of members; 0 pops one member and uses BZPOPMIN's flat reply format
-     */
-    private record PopRequest(int firstKey, int endKey, boolean max, long count) {
-
-        /** Pops from the first existing key. Returns false if no key exists or WRONGTYPE has been sent. */
-        boolean take(Call call) {
-            for (int key = firstKey; key < endKey; key++) {
-                SortedSetValue set = call.write(key, SortedSetValue.class);
-                if (call.failed()) {
-                    return false;
-                }
-                if (set != null) {
-                    take(call, key, set);
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        /** Pops from the given key, which has become ready. Returns false if it holds no sorted set. */
-        boolean take(Call call, byte[] ready) {
-            Args args = call.args();
-            for (int key = firstKey; key < endKey; key++) {
-                int from = args.offset(key);
-                if (Arrays.equals(args.array(key), from, from + args.length(key), ready, 0, ready.length)) {
-                    SortedSetValue set = call.write(key, SortedSetValue.class);
-                    if (set != null) {
-                        take(call, key, set);
-                    }
-                    return set != null;
-                }
-            }
-            return false;
-        }
-
-        private void take(Call call, int key, SortedSetValue set) {
+private static boolean popWithKey(Call call, int key, MultiPop request) { SortedSetValue set = call.write(key, SortedSetValue.class); if (set == null) { return false; } long count = request.count();
             Args args = call.args();
             Replies out = call.out();
             int taken = (int) Math.min(Math.max(1, count), set.size());
@@ -128,90 +89,34 @@ final class SortedSetPops {
             if (count > 0) {
                 out.array(taken);
             }
-            SortedSetPops.take(call, key, set, taken, max, count > 0);
+            take(call, key, set, taken, request.high(), count > 0);
             call.propagation().begin(count == 0 ? 2 : 3);
-            call.propagation().arg(max ? ZPOPMAX : ZPOPMIN);
+            call.propagation().arg(request.high() ? ZPOPMAX : ZPOPMIN);
             call.propagation().copyArg(key);
             if (count > 0) {
                 call.propagation().integer(taken);
             }
-        }
-
-        /** Pops immediately if possible. Otherwise blocks the client until a key is ready or the timeout expires. */
-        void takeOrWait(Call call, int timeoutArg) {
-            long deadline = call.deadlineArg(timeoutArg);
-            if (call.failed() || take(call) || call.failed()) {
-                return;
-            }
-            if (!call.mayBlock()) {
-                call.out().nilArray();
-                return;
-            }
-            List<byte[]> keys = new ArrayList<>();
-            for (int key = firstKey; key < endKey; key++) {
-                keys.add(call.bytes(key));
-            }
-            call.waitForKeys(
-                    keys,
-                    ValueType.ZSET,
-                    deadline,
-                    this::take,
-                    session -> session.replies().nilArray());
-        }
-    }
+return true; }
 
     static void bzpopmin(Call call) {
-        new PopRequest(1, call.argc() - 1, false, 0).takeOrWait(call, call.argc() - 1);
+        new MultiPop(1, call.argc() - 1, false, 0).popOrWait(call, call.argc() - 1, ValueType.ZSET, SortedSetPops::popWithKey);
     }
 
     static void bzpopmax(Call call) {
-        new PopRequest(1, call.argc() - 1, true, 0).takeOrWait(call, call.argc() - 1);
+        new MultiPop(1, call.argc() - 1, true, 0).popOrWait(call, call.argc() - 1, ValueType.ZSET, SortedSetPops::popWithKey);
     }
 
     static void zmpop(Call call) {
-        PopRequest request = parseMultiPop(call, 1);
-        if (request != null && !request.take(call) && !call.failed()) {
-            call.out().nilArray();
+        MultiPop request = MultiPop.parse(call, 1, "min", "max");
+        if (request != null ) { request.popOrNil(call, SortedSetPops::popWithKey);
         }
     }
 
     static void bzmpop(Call call) {
-        PopRequest request = parseMultiPop(call, 2);
+        MultiPop request = MultiPop.parse(call, 2, "min", "max");
         if (request != null) {
-            request.takeOrWait(call, 1);
+            request.popOrWait(call, 1, ValueType.ZSET, SortedSetPops::popWithKey);
         }
     }
 
-    /**
-     * Parses {@code numkeys key ... MIN|MAX [COUNT count]}. Replies with an error and returns null if it is invalid.
-     */
-    private static @Nullable PopRequest parseMultiPop(Call call, int numkeysArg) {
-        Args args = call.args();
-        long numkeys = call.integerArg(numkeysArg, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
-        if (call.failed()) {
-            return null;
-        }
-        if (numkeys > args.count() - numkeysArg - 2) {
-            call.fail(Errors.SYNTAX);
-            return null;
-        }
-        int where = numkeysArg + 1 + (int) numkeys;
-        boolean max = args.is(where, "max");
-        if (!max && !args.is(where, "min")) {
-            call.fail(Errors.SYNTAX);
-            return null;
-        }
-        long count = 1;
-        if (args.count() > where + 1) {
-            if (args.count() == where + 2 || !args.is(where + 1, "count")) {
-                call.fail(Errors.SYNTAX);
-                return null;
-            }
-            count = call.integerArg(where + 2, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
-            if (!call.failed() && args.count() > where + 3) {
-                call.fail(Errors.SYNTAX);
-            }
-        }
-        return call.failed() ? null : new PopRequest(numkeysArg + 1, where, max, count);
-    }
 }
