@@ -105,4 +105,7 @@ public final class Decimals {
         }
         return negative ? -value : value;
     }
+
+/** Like {@link Long#parseUnsignedLong(String)}, but a negative number wraps around, as with C's strtoull. */
+public static long parseUnsigned(String text) { return text.startsWith("-") ? -Long.parseUnsignedLong("+" + text.substring(1)) : Long.parseUnsignedLong(text); }
 }

@@ -1,5 +1,7 @@
 package dev.vedette.store.command;
 
+import dev.vedette.syntax.Decimals;
+import dev.vedette.keyspace.Value;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.syntax.Glob;
@@ -7,22 +9,7 @@ import java.util.Arrays;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Cursor parsing, option parsing and reply framing shared by SCAN, SSCAN, HSCAN and ZSCAN.
- *
- * <pre>
- *   long cursor = ScanOptions.cursorArg(call, 2);
- *   if (call.failed()) return;
- *   SetValue set = call.read(1, SetValue.class);
- *   if (call.failed()) return;
- *   if (set == null) { ScanOptions.replyEmpty(call); return; }     // the options are not validated
- *   ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.SET);
- *   if (options == null) return;
- *   int mark = ScanOptions.open(call);
- *   ... write and count the elements that pass options.matches
- *   ScanOptions.close(call, mark, nextCursor, replies);
- * </pre>
- */
+/** Cursor parsing, option parsing and reply framing shared by SCAN, SSCAN, HSCAN and ZSCAN. */
 @ApiStatus.Internal
 public final class ScanOptions {
 
@@ -37,45 +24,19 @@ public final class ScanOptions {
         SORTED_SET
     }
 
-    private boolean namesOnly;
+    private boolean namesOnly; private int replies;
     private long count = COUNT_DEFAULT;
     private byte @Nullable [] pattern;
     private @Nullable String type;
 
     private ScanOptions() {}
 
-    /** Parses a cursor, an unsigned 64-bit number. Replies with an error if it is invalid. */
-    public static long cursorArg(Call call, int arg) {
-        Args args = call.args();
-        byte[] array = args.array(arg);
-        int at = args.offset(arg);
-        int end = at + args.length(arg);
-        boolean negative = at < end && array[at] == '-';
-        if (negative || at < end && array[at] == '+') {
-            at++;
-        }
-        // An empty cursor means 0, but a sign without digits is invalid.
-        if (at == end && args.length(arg) > 0) {
-            call.fail(INVALID_CURSOR);
-            return 0;
-        }
-        long cursor = 0;
-        for (; at < end; at++) {
-            int digit = array[at] - '0';
-            if (digit < 0 || digit > 9 || overflows(cursor, digit)) {
-                call.fail(INVALID_CURSOR);
-                return 0;
-            }
-            cursor = cursor * 10 + digit;
-        }
-        return negative ? -cursor : cursor;
-    }
+/** Parses a cursor, an unsigned 64-bit number. Replies with an error if it is invalid. */
+public static long cursorArg(Call call, int arg) { String text = call.args().latin(arg);
+try {
+return text.isEmpty() ? 0 : Decimals.parseUnsigned(text);
+} catch (NumberFormatException invalid) { call.fail(INVALID_CURSOR); return 0; } }
 
-    private static boolean overflows(long cursor, int digit) {
-        long limit = Long.divideUnsigned(-1, 10);
-        int compared = Long.compareUnsigned(cursor, limit);
-        return compared > 0 || compared == 0 && digit > Long.remainderUnsigned(-1, 10);
-    }
 
     /** Parses the options starting at {@code firstArg}. Replies with an error and returns null if they are invalid. */
     public static @Nullable ScanOptions parse(Call call, int firstArg, Target target) {
@@ -140,10 +101,21 @@ public final class ScanOptions {
 
     // ------------------------------------------------------------------ the reply
 
-    /** Writes the complete reply for a missing key. */
-    public static void replyEmpty(Call call) {
-        close(call, open(call), 0, 0);
-    }
+/** Writes the matching elements of one scan step, counts them with {@link #addReply}, and returns the next cursor. */
+@FunctionalInterface
+public interface Step<V> { long scan(V value, long cursor, ScanOptions options); }
+
+/** Runs SSCAN, HSCAN or ZSCAN. As in Redis, the options are not validated if the key is missing. */
+public static <V extends Value> void scanValue(Call call, Class<V> type, Target target, Step<V> step) {
+long cursor = cursorArg(call, 2);
+V value = call.failed() ? null : call.read(1, type);
+if (call.failed()) { return; }
+if (value == null) { close(call, open(call), 0, 0); return; }
+ScanOptions options = parse(call, 3, target);
+if (options != null) { int mark = open(call); long next = step.scan(value, cursor, options); close(call, mark, next, options.replies); }
+}
+
+public void addReply() { replies++; }
 
     /** Starts a reply whose next cursor is not yet known. Returns the mark to pass to {@link #close}. */
     public static int open(Call call) {

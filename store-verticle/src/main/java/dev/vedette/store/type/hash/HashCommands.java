@@ -448,37 +448,20 @@ final class HashCommands {
     }
 
     private static void hscan(Call call) {
-        long cursor = ScanOptions.cursorArg(call, 2);
-        if (call.failed()) {
-            return;
-        }
-        HashValue hash = call.read(1, HashValue.class);
-        if (call.failed()) {
-            return;
-        }
-        if (hash == null) {
-            ScanOptions.replyEmpty(call);
-            return;
-        }
-        ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.HASH);
-        if (options == null) {
-            return;
-        }
-        Replies out = call.out();
-        int mark = ScanOptions.open(call);
-        int[] replies = {0};
-        long next = hash.scan(
+        ScanOptions.scanValue(call, HashValue.class, ScanOptions.Target.HASH, (hash, cursor, options) -> {
+Replies out = call.out();
+        return hash.scan(
                 cursor, options.count(), (fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
                     if (options.matches(fields, fieldOffset, fieldLength)) {
                         out.bulk(fields, fieldOffset, fieldLength);
-                        replies[0]++;
+                        options.addReply();
                         if (options.withValues()) {
                             out.bulk(values, valueOffset, valueLength);
-                            replies[0]++;
+                            options.addReply();
                         }
                     }
                 });
-        ScanOptions.close(call, mark, next, replies[0]);
+        });
     }
 
     // ------------------------------------------------------------------ deleting

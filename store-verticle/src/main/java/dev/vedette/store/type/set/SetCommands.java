@@ -475,33 +475,16 @@ private static Command setCommand(String name, String summary) { return command(
     // ------------------------------------------------------------------ SSCAN
 
     private static void sscan(Call call) {
-        long cursor = ScanOptions.cursorArg(call, 2);
-        if (call.failed()) {
-            return;
-        }
-        SetValue set = call.read(1, SetValue.class);
-        if (call.failed()) {
-            return;
-        }
-        if (set == null) {
-            ScanOptions.replyEmpty(call);
-            return;
-        }
-        ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.SET);
-        if (options == null) {
-            return;
-        }
-        int mark = ScanOptions.open(call);
-        int[] replies = {0};
+        ScanOptions.scanValue(call, SetValue.class, ScanOptions.Target.SET, (set, cursor, options) -> {
         // As in Redis, one call returns all of a small set.
         long count = isListpack(set, call.settings()) ? Integer.MAX_VALUE : options.count();
-        long next = set.scan(cursor, count, (array, offset, length) -> {
+        return set.scan(cursor, count, (array, offset, length) -> {
             if (options.matches(array, offset, length)) {
                 call.out().bulk(array, offset, length);
-                replies[0]++;
+                options.addReply();
             }
         });
-        ScanOptions.close(call, mark, next, replies[0]);
+        });
     }
 
     /** Returns whether Redis would store the set as a listpack. A small set has no encoding of its own here. */

@@ -521,35 +521,18 @@ static Command zset(String name, String summary) { return command(name, summary)
     // ------------------------------------------------------------------ ZSCAN
 
     private static void zscan(Call call) {
-        long cursor = ScanOptions.cursorArg(call, 2);
-        if (call.failed()) {
-            return;
-        }
-        SortedSetValue set = call.read(1, SortedSetValue.class);
-        if (call.failed()) {
-            return;
-        }
-        if (set == null) {
-            ScanOptions.replyEmpty(call);
-            return;
-        }
-        ScanOptions options = ScanOptions.parse(call, 3, ScanOptions.Target.SORTED_SET);
-        if (options == null) {
-            return;
-        }
-        int mark = ScanOptions.open(call);
-        int[] replies = {0};
-        long next = set.scan(cursor, options.count(), (array, offset, length, score) -> {
+        ScanOptions.scanValue(call, SortedSetValue.class, ScanOptions.Target.SORTED_SET, (set, cursor, options) -> {
+        return set.scan(cursor, options.count(), (array, offset, length, score) -> {
             if (options.matches(array, offset, length)) {
                 call.out().bulk(array, offset, length);
-                replies[0]++;
+                options.addReply();
                 if (options.withValues()) {
                     // The score is a bulk string even in RESP3.
                     call.out().bulk(Doubles.text(score));
-                    replies[0]++;
+                    options.addReply();
                 }
             }
         });
-        ScanOptions.close(call, mark, next, replies[0]);
+        });
     }
 }

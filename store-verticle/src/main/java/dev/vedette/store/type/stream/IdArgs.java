@@ -1,5 +1,6 @@
 package dev.vedette.store.type.stream;
 
+import java.nio.charset.StandardCharsets;
 import dev.vedette.commands.Args;
 import dev.vedette.store.command.Call;
 import dev.vedette.syntax.Decimals;
@@ -32,23 +33,8 @@ final class IdArgs {
             while (at < to && (array[at] == ' ' || array[at] >= '\t' && array[at] <= '\r')) {
                 at++;
             }
-            boolean negative = at < to && array[at] == '-';
-            if (negative || at < to && array[at] == '+') {
-                at++;
-            }
-            if (at == to) {
-                return false;
-            }
-            long value = 0;
-            for (; at < to; at++) {
-                int digit = array[at] - '0';
-                if (digit < 0 || digit > 9 || Long.compareUnsigned(value, Long.divideUnsigned(-1L - digit, 10)) > 0) {
-                    return false;
-                }
-                value = value * 10 + digit;
-            }
-            number = negative ? -value : value;
-            return true;
+            String text = new String(array, at, to - at, StandardCharsets.ISO_8859_1);
+try { number = Decimals.parseUnsigned(text); return true; } catch (NumberFormatException invalid) { return false; }
         }
     }
 
