@@ -170,11 +170,6 @@ public sealed interface CompoundSyntax extends Syntax {
         public String show(Object value) {
             return words(value);
         }
-
-        @Override
-        public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
-            return List.of(new RewriteLine(name + " " + words(value), !value.equals(defaultValue)));
-        }
     }
 
     /**

@@ -29,11 +29,6 @@ sealed interface PlainSyntax extends Syntax {
         public String show(Object value) {
             return (Boolean) value ? "yes" : "no";
         }
-
-        @Override
-        public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
-            return List.of(new RewriteLine(name + " " + show(value), !value.equals(defaultValue)));
-        }
     }
 
     /**
@@ -47,11 +42,6 @@ sealed interface PlainSyntax extends Syntax {
         public ParsedValue read(List<String> words, Object current) {
             String refusal = check.apply(words.getFirst());
             return refusal != null ? ParsedValue.refused(refusal) : ParsedValue.accepted(words.getFirst());
-        }
-
-        @Override
-        public String show(Object value) {
-            return (String) value;
         }
 
         @Override
@@ -77,16 +67,6 @@ sealed interface PlainSyntax extends Syntax {
                 return ParsedValue.refused(refusal(choices));
             }
             return ParsedValue.accepted(synonyms.getOrDefault(choice, choice));
-        }
-
-        @Override
-        public String show(Object value) {
-            return (String) value;
-        }
-
-        @Override
-        public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
-            return List.of(new RewriteLine(name + " " + value, !value.equals(defaultValue)));
         }
 
         static @Nullable String choiceOf(List<String> choices, String word) {
@@ -129,16 +109,6 @@ sealed interface PlainSyntax extends Syntax {
             List<String> ordered = new ArrayList<>(choices);
             ordered.retainAll(chosen);
             return ParsedValue.accepted(ordered.isEmpty() ? choices.getFirst() : String.join(" ", ordered));
-        }
-
-        @Override
-        public String show(Object value) {
-            return (String) value;
-        }
-
-        @Override
-        public List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
-            return List.of(new RewriteLine(name + " " + value, !value.equals(defaultValue)));
         }
     }
 
@@ -252,12 +222,7 @@ sealed interface PlainSyntax extends Syntax {
          * invalid.
          */
         static @Nullable Long decimal(String word) {
-            boolean negative = word.startsWith("-");
-            String digits = negative ? word.substring(1) : word;
-            if (digits.isEmpty() || (digits.length() > 1 && digits.charAt(0) == '0') || word.equals("-0")) {
-                return null;
-            }
-            return allDigits(digits, 10) ? fitting(word, 10) : null;
+            Long number = fitting(word, 10); return number != null && number.toString().equals(word) ? number : null;
         }
 
         private static @Nullable Long octal(String word) {
@@ -265,7 +230,7 @@ sealed interface PlainSyntax extends Syntax {
             if (digits.isEmpty()) {
                 return 0L;
             }
-            return allDigits(digits, 8) ? fitting(word, 8) : null;
+            return fitting(word, 8);
         }
 
         private static @Nullable Long fitting(String word, int radix) {
@@ -281,7 +246,7 @@ sealed interface PlainSyntax extends Syntax {
          */
         static @Nullable Long memory(String word) {
             int end = 0;
-            while (end < word.length() && isDigit(word.charAt(end), 10)) {
+            while (end < word.length() && word.charAt(end) >= '0' && word.charAt(end) <= '9') {
                 end++;
             }
             long multiplier = switch (word.substring(end).toLowerCase(Locale.ROOT)) {
@@ -317,17 +282,6 @@ sealed interface PlainSyntax extends Syntax {
             return percent == null || percent < 0 ? null : Long.valueOf(-percent);
         }
 
-        private static boolean allDigits(String text, int radix) {
-            for (int i = 0; i < text.length(); i++) {
-                if (!isDigit(text.charAt(i), radix)) {
-                    return false;
-                }
-            }
-            return true;
-        }
 
-        private static boolean isDigit(char c, int radix) {
-            return c >= '0' && c < '0' + radix;
-        }
     }
 }
