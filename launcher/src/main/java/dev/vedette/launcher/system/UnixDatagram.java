@@ -1,5 +1,6 @@
 package dev.vedette.launcher.system;
 
+import dev.vedette.machine.SystemCall;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -27,19 +28,9 @@ public final class UnixDatagram {
 
     /** Lazy holder: linking the functions takes several milliseconds, so it is deferred until the first send. */
     private static final class Calls {
-        static final MethodHandle SOCKET =
-                call("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
-        static final MethodHandle SENDTO = call(
-                "sendto", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT));
-        static final MethodHandle CLOSE = call("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+        static final SystemCall SOCKET = new SystemCall("socket"); static final SystemCall SENDTO = new SystemCall("sendto"); static final SystemCall CLOSE = new SystemCall("close");
 
-        private Calls() {}
-
-        @SuppressWarnings("restricted")
-        private static MethodHandle call(String name, FunctionDescriptor type) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
-        }
+private Calls() {}
     }
 
     private UnixDatagram() {}
@@ -55,25 +46,7 @@ public final class UnixDatagram {
         if (path.length == 0 || path.length > PATH_BYTES_MAX) {
             return false;
         }
-        try {
-            int descriptor = (int) Calls.SOCKET.invokeExact(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-            if (descriptor < 0) {
-                return false;
-            }
-            try {
-                int flags = MSG_NOSIGNAL | (blocking ? 0 : MSG_DONTWAIT);
-                return send(descriptor, path, data, flags) == data.length;
-            } finally {
-                int unusedOutcome = (int) Calls.CLOSE.invokeExact(descriptor);
-            }
-        } catch (RuntimeException | Error bug) {
-            throw bug;
-        } catch (Throwable impossible) {
-            throw new AssertionError(impossible);
-        }
-    }
-
-    private static long send(int descriptor, byte[] path, byte[] data, int flags) throws Throwable {
+        int descriptor = (int) Calls.SOCKET.call(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, 0, 0, 0); if (descriptor < 0) { return false; }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment address = arena.allocate(PATH_AT + path.length + 1L, Short.BYTES);
             address.set(JAVA_SHORT, 0, (short) AF_UNIX);
@@ -81,7 +54,6 @@ public final class UnixDatagram {
             // The address length includes the terminating zero for a path, but not for an abstract name.
             int length = PATH_AT + path.length + (path[0] == 0 ? 0 : 1);
             MemorySegment text = arena.allocateFrom(JAVA_BYTE, data);
-            return (long) Calls.SENDTO.invokeExact(descriptor, text, (long) data.length, flags, address, length);
-        }
+            int flags = MSG_NOSIGNAL | (blocking ? 0 : MSG_DONTWAIT); return Calls.SENDTO.call(descriptor, text.address(), data.length, flags, address.address(), length) == data.length; } finally { Calls.CLOSE.call(descriptor, 0, 0, 0, 0, 0); }
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.store.platform.collation;
 
+import dev.vedette.machine.SystemCall;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -23,18 +24,11 @@ final class SystemCollation implements Collation {
 
     /** Pointers are passed as longs, because creating a MemorySegment per call would cost more than the comparison. */
     private static final class Calls {
-        static final MethodHandle NEWLOCALE =
-                call("newlocale", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG));
-        static final MethodHandle STRCOLL =
-                call("strcoll_l", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+        static final SystemCall NEWLOCALE = new SystemCall("newlocale");
+        static final SystemCall STRCOLL = new SystemCall("strcoll_l");
 
         private Calls() {}
 
-        @SuppressWarnings("restricted")
-        private static MethodHandle call(String name, FunctionDescriptor type) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
-        }
     }
 
     private final long locale;
@@ -54,20 +48,12 @@ final class SystemCollation implements Collation {
             return null;
         }
         try (Arena arena = Arena.ofConfined()) {
-            long locale = (long) Calls.NEWLOCALE.invokeExact(
-                    LC_COLLATE_MASK, arena.allocateFrom(name).address(), NONE);
+            long locale = Calls.NEWLOCALE.call(
+                    LC_COLLATE_MASK, arena.allocateFrom(name).address(), NONE, 0, 0, 0);
             return locale == NONE ? null : new SystemCollation(locale);
-        } catch (Throwable thrown) {
-            throw asUnchecked(thrown);
-        }
+        } 
     }
 
-    private static RuntimeException asUnchecked(Throwable thrown) {
-        if (thrown instanceof Error error) {
-            throw error;
-        }
-        return thrown instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(thrown);
-    }
 
     @Override
     public Texts texts() {
@@ -102,11 +88,7 @@ final class SystemCollation implements Collation {
 
         @Override
         public int compare(int a, int b) {
-            try {
-                return (int) Calls.STRCOLL.invokeExact(addresses[a], addresses[b], locale);
-            } catch (Throwable thrown) {
-                throw asUnchecked(thrown);
-            }
+            return (int) Calls.STRCOLL.call(addresses[a], addresses[b], locale, 0, 0, 0);
         }
 
         @Override
