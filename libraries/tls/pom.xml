@@ -13,6 +13,7 @@
   <description>TLS with the semantics of Redis's tls-* directives.</description>
 
   <dependencies>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>

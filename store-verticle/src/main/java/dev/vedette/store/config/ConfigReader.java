@@ -1,5 +1,6 @@
 package dev.vedette.store.config;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
 import dev.vedette.syntax.BytePath;
@@ -62,7 +63,7 @@ final class ConfigReader {
             Files.newOutputStream(logfile, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                     .close();
         } catch (IOException e) {
-            throw FatalConfigException.whole("Can't open the log file: " + ConfigRewriter.reason(e));
+            throw FatalConfigException.whole("Can't open the log file: " + ConfigurationFile.reason(e));
         }
     }
 
@@ -155,7 +156,7 @@ final class ConfigReader {
             return ConfigLines.read(file);
         } catch (IOException e) {
             throw FatalConfigException.logged(
-                    "Fatal error, can't open config file '" + shownName + "': " + ConfigRewriter.reason(e));
+                    "Fatal error, can't open config file '" + shownName + "': " + ConfigurationFile.reason(e));
         }
     }
 }

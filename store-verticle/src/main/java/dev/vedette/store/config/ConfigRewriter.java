@@ -41,7 +41,7 @@ public final class ConfigRewriter {
      *
      * @param accounts the current ACL as {@code user} lines without the leading keyword; ignored if {@code aclfile} is
      *     set
-     * @throws IOException if the rewrite fails; {@link #reason(IOException)} gives the text for the error reply
+     * @throws IOException if the rewrite fails; {@link ConfigurationFile#reason} gives the text for the error reply
      */
     public static void rewrite(ServerConfig config, List<String> accounts) throws IOException {
         write(config, accounts, false);
@@ -131,10 +131,6 @@ public final class ConfigRewriter {
         return Arrays.stream(account.split(" ", -1)).map(Quoting::word).collect(Collectors.joining(" "));
     }
 
-    /** Returns the error text for an I/O failure; see {@link ConfigurationFile#reason}. */
-    public static String reason(IOException e) {
-        return ConfigurationFile.reason(e);
-    }
 
     /** A cluster node takes its master from the map, and refuses to start with {@code replicaof}. */
     private static Object valueToStore(Directive directive, ServerConfig config) {

@@ -1,5 +1,6 @@
 package dev.vedette.store.config;
 
+import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -88,7 +89,7 @@ public final class ConfigSaver {
             saved = request.number;
             return null;
         } catch (IOException e) {
-            return ConfigRewriter.reason(e);
+            return ConfigurationFile.reason(e);
         }
     }
 }

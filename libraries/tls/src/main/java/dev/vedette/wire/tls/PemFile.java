@@ -1,5 +1,6 @@
 package dev.vedette.wire.tls;
 
+import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,7 @@ final class PemFile {
         try {
             text = new String(bytes(path), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
-            throw file.error(reason(e), e);
+            throw file.error(ConfigurationFile.reason(e), e);
         }
         Matcher begin = BEGIN.matcher(text);
         for (int from = 0; begin.find(from); ) {
@@ -86,16 +87,6 @@ final class PemFile {
         }
     }
 
-    /** Describes an I/O error without repeating the path. */
-    static String reason(IOException e) {
-        return switch (e) {
-            case NoSuchFileException _ -> "No such file or directory";
-            case AccessDeniedException _ -> "Permission denied";
-            case NotDirectoryException _ -> "Not a directory";
-            case FileSystemException other when other.getReason() != null -> other.getReason();
-            default -> String.valueOf(e.getMessage());
-        };
-    }
 
     /** Returns the certificates in file order, at least one. */
     List<StoredCertificate> certificates() throws TlsException {

@@ -1,5 +1,6 @@
 package dev.vedette.wire.tls;
 
+import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -56,7 +57,7 @@ final class TrustStore {
             try {
                 store.scan(directory);
             } catch (IOException e) {
-                throw new TlsException(PemFile.CA + directory + ": " + PemFile.reason(e), e);
+                throw new TlsException(PemFile.CA + directory + ": " + ConfigurationFile.reason(e), e);
             }
         }
         return store;
@@ -120,7 +121,7 @@ final class TrustStore {
                 } catch (TlsException e) {
                     problems.add(String.valueOf(e.getMessage()));
                 } catch (IOException e) {
-                    problems.add(SKIPPING + file + ": " + PemFile.reason(e));
+                    problems.add(SKIPPING + file + ": " + ConfigurationFile.reason(e));
                 }
             }
         } catch (DirectoryIteratorException e) {

@@ -1,5 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.file.ConfigurationFile;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -57,7 +58,7 @@ final class DumpFile implements SnapshotSink {
             log.log(
                     WARNING,
                     "Failed opening the temp RDB file " + temporary.path().getFileName() + " (in server root dir "
-                            + directory() + ") for saving: " + ConfigRewriter.reason(e));
+                            + directory() + ") for saving: " + ConfigurationFile.reason(e));
             throw e;
         }
     }
@@ -87,7 +88,7 @@ final class DumpFile implements SnapshotSink {
                     WARNING,
                     "Error moving temp DB file " + temporary.path().getFileName() + " on the final destination "
                             + file.getFileName() + " (in server root dir " + directory() + "): "
-                            + ConfigRewriter.reason(e));
+                            + ConfigurationFile.reason(e));
             throw e;
         }
         temporary.keep();

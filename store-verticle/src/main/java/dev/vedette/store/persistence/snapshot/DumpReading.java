@@ -1,5 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.file.ConfigurationFile;
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -57,7 +58,7 @@ final class DumpReading {
         } catch (NoSuchFileException none) {
             return new Outcome.NoFile();
         } catch (IOException unreadable) {
-            return fatal(ConfigRewriter.reason(unreadable));
+            return fatal(ConfigurationFile.reason(unreadable));
         }
     }
 
@@ -67,7 +68,7 @@ final class DumpReading {
         try (file) {
             return read(file, pass, true, true);
         } catch (IOException unclosed) {
-            return fatal(ConfigRewriter.reason(unclosed));
+            return fatal(ConfigurationFile.reason(unclosed));
         }
     }
 
@@ -77,7 +78,7 @@ final class DumpReading {
         try (socket) {
             return read(socket, pass, false, false);
         } catch (IOException unclosed) {
-            return fatal(ConfigRewriter.reason(unclosed));
+            return fatal(ConfigurationFile.reason(unclosed));
         }
     }
 
@@ -160,7 +161,7 @@ final class DumpReading {
     }
 
     private Outcome brokeOff(RdbReader reader, IOException broken, boolean isFile) {
-        String reason = ConfigRewriter.reason(broken);
+        String reason = ConfigurationFile.reason(broken);
         log.log(WARNING, "Short read or OOM loading DB. Unrecoverable error, aborting now.");
         log.log(
                 WARNING,

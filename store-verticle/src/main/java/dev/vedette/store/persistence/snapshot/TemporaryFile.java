@@ -1,5 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.store.config.ConfigRewriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -80,7 +81,7 @@ final class TemporaryFile {
             Files.deleteIfExists(file);
             keep();
         } catch (IOException e) {
-            log.log(System.Logger.Level.WARNING, "Cannot remove " + file + ": " + ConfigRewriter.reason(e));
+            log.log(System.Logger.Level.WARNING, "Cannot remove " + file + ": " + ConfigurationFile.reason(e));
         }
     }
 }
