@@ -1,5 +1,6 @@
 package dev.vedette.launcher.caches;
 
+import dev.vedette.file.Directories;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -112,7 +113,7 @@ final class AotCaches {
         running.forEach(ProcessHandle::destroyForcibly);
         ProcessHandle.current().children().forEach(child -> child.onExit().join());
         try {
-            delete(work);
+            Directories.delete(work);
         } catch (IOException e) {
             out.println("Cannot delete " + work + ": " + e);
         }
@@ -286,11 +287,4 @@ final class AotCaches {
         }
     }
 
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.walk(directory)) {
-            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(entry);
-            }
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.file.Directories;
 import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
@@ -266,7 +267,7 @@ final class Deployment {
                     .log(Level.WARNING, "Recreating the deployment because it cannot be reset: " + e.getMessage());
             kill(nodes());
             for (DeployedNode node : nodes()) {
-                delete(node.directory());
+                Directories.delete(node.directory());
             }
             create();
         }
@@ -312,19 +313,10 @@ final class Deployment {
                     node.releasePort();
                 }
                 if (temporaryDirectory != null) {
-                    delete(temporaryDirectory);
+                    Directories.delete(temporaryDirectory);
                 }
             }
         }
     }
 
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
-    }
 }
