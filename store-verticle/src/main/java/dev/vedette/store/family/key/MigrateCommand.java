@@ -1,5 +1,6 @@
 package dev.vedette.store.family.key;
 
+import dev.vedette.syntax.ByteText;
 import static dev.vedette.commands.AclCategory.DANGEROUS;
 import static dev.vedette.commands.AclCategory.KEYSPACE;
 import static dev.vedette.commands.CommandFlag.MOVABLEKEYS;
@@ -199,7 +200,7 @@ public final class MigrateCommand {
         if (!options.login.isEmpty()) {
             opening.add(options.login);
         }
-        opening.add(List.of(ascii("SELECT"), ascii(Integer.toString(database))));
+        opening.add(List.of(ByteText.bytes("SELECT"), ByteText.bytes(Integer.toString(database))));
         int port = args.isInteger(2) && args.integer(2) > 0 && args.integer(2) < 1 << 16 ? (int) args.integer(2) : 0;
         transfer.begin(
                 new OtherServers.Address(args.latin(1), port, timeout <= 0 ? DEFAULT_TIMEOUT_MILLIS : timeout),
@@ -207,17 +208,14 @@ public final class MigrateCommand {
                 commands);
     }
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
 
     private static List<byte[]> restore(Call call, byte[] key, Object entry, byte[] payload, boolean replace) {
         long expireAt = Entries.expireAt(entry);
         long left = expireAt < 0 ? 0 : Math.max(1, expireAt - call.nowMillis());
         String name = call.inClusterMode() ? "RESTORE-ASKING" : "RESTORE";
-        List<byte[]> words = new ArrayList<>(List.of(ascii(name), key, ascii(Long.toString(left)), payload));
+        List<byte[]> words = new ArrayList<>(List.of(ByteText.bytes(name), key, ByteText.bytes(Long.toString(left)), payload));
         if (replace) {
-            words.add(ascii("REPLACE"));
+            words.add(ByteText.bytes("REPLACE"));
         }
         return words;
     }

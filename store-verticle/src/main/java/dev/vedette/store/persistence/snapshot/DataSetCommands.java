@@ -1,5 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.extension.CommandWriter;
@@ -41,16 +42,16 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
     @Override
     public void begin() throws IOException {
         if (style.stamped()) {
-            raw(ascii("#TS:" + style.nowMillis() / 1000 + "\r\n"));
+            raw(ByteText.bytes("#TS:" + style.nowMillis() / 1000 + "\r\n"));
         }
         for (byte[] library : style.functions()) {
-            command(ascii("FUNCTION"), ascii("LOAD"), library);
+            command(ByteText.bytes("FUNCTION"), ByteText.bytes("LOAD"), library);
         }
     }
 
     @Override
     public void selectDb(int database) throws IOException {
-        command(ascii("SELECT"), Decimals.bytes(database));
+        command(ByteText.bytes("SELECT"), Decimals.bytes(database));
     }
 
     @Override
@@ -58,27 +59,27 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
         byte[] name = Entries.key(entry);
         Value value = Entries.value(entry);
         if (value == null) {
-            command(ascii("SET"), name, Entries.stringBytes(entry));
+            command(ByteText.bytes("SET"), name, Entries.stringBytes(entry));
         } else if (!DataTypes.of(value).rewrite(name, value, this)) {
             byte[] payload = new EntryPayloads(style.compression(), style.nowMillis()).of(entry);
-            command(ascii("RESTORE"), name, ascii("0"), payload);
+            command(ByteText.bytes("RESTORE"), name, ByteText.bytes("0"), payload);
         }
         long expireAt = Entries.expireAt(entry);
         if (expireAt >= 0) {
-            command(ascii("PEXPIREAT"), name, Decimals.bytes(expireAt));
+            command(ByteText.bytes("PEXPIREAT"), name, Decimals.bytes(expireAt));
         }
     }
 
     @Override
     public void end() throws IOException {
-        flush(1);
+        flush();
     }
 
     // ------------------------------------------------------------------ collections
 
     @Override
     public void beginElements(String commandName, byte[] name, long count, int argumentsEach) {
-        command = ascii(commandName);
+        command = ByteText.bytes(commandName);
         key = name;
         left = count;
         this.argumentsEach = argumentsEach;
@@ -100,9 +101,6 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
 
     // ------------------------------------------------------------------ bytes
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
 
     @Override
     public void command(byte[]... words) throws IOException {
@@ -114,7 +112,7 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
 
     private void header(char type, long number) throws IOException {
         if (buffer.length - length < Decimals.LENGTH_MAX + 3) {
-            flush(1);
+            flush();
         }
         buffer[length++] = (byte) type;
         length = Decimals.write(number, buffer, length);
@@ -125,7 +123,7 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
     public void argument(byte[] array, int offset, int count) throws IOException {
         header('$', count);
         if (count > BUFFER_BYTES) {
-            flush(1);
+            flush();
             out.write(array, offset, count);
         } else {
             raw(array, offset, count);
@@ -139,15 +137,13 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
 
     private void raw(byte[] array, int offset, int count) throws IOException {
         if (buffer.length - length < count) {
-            flush(1);
+            flush();
         }
         System.arraycopy(array, offset, buffer, length, count);
         length += count;
     }
 
-    /** Writes out the buffer if it holds at least {@code bytes} bytes. */
-    private void flush(int bytes) throws IOException {
-        if (length >= bytes) {
+    private void flush() throws IOException { if (length > 0) {
             out.write(buffer, 0, length);
             length = 0;
         }

@@ -51,37 +51,17 @@ final class EntryWriter {
             case FREQUENCY -> out.frequency(Access.counter(Entries.access(entry), nowMillis, lfuDecayMinutes));
             case NOTHING -> {}
         }
-        byte[] key = Entries.keyArray(entry);
-        int offset = Entries.keyOffset(entry);
-        int length = Entries.keyLength(entry);
-        Value value = Entries.value(entry);
-        if (value == null) {
-            string(key, offset, length, entry);
-            return;
-        }
+        Value value = Entries.value(entry); if (value != null) { requireVersionFor(entry, value); } out.nextKey(Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry)); writeValue(out, entry); }
+
+private void requireVersionFor(Object entry, Value value) throws IOException {
         for (DataFeature feature : DatasetFeatures.of(value, nowMillis)) {
             if (!out.version().holds(feature)) {
                 throw new IOException("Can't store key " + Quoting.quote(Entries.key(entry)) + " in RDB version "
                         + out.version().number() + ": it has " + feature.requirement());
             }
         }
-        out.nextKey(key, offset, length);
-        DataTypes.of(value).write(value, out);
     }
 
-    private void string(byte[] key, int offset, int length, Object packed) throws IOException {
-        if (Entries.isInteger(packed)) {
-            out.string(key, offset, length, Entries.integer(packed));
-        } else {
-            out.string(
-                    key,
-                    offset,
-                    length,
-                    Entries.stringArray(packed),
-                    Entries.stringOffset(packed),
-                    Entries.stringLength(packed));
-        }
-    }
 
     /** Writes an entry's type and value without its key. */
     static void writeValue(RdbWriter out, Object entry) throws IOException {

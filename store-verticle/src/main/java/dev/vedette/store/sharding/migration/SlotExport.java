@@ -265,7 +265,7 @@ final class SlotExport {
 
     private void passMap(Consumer<Reply> then) {
         byte[] map = MapJson.write(Objects.requireNonNull(host.agent().map())).getBytes(StandardCharsets.UTF_8);
-        request(then, ascii("CONTROL"), ascii("PUT"), map);
+        request(then, ByteText.bytes("CONTROL"), ByteText.bytes("PUT"), map);
     }
 
     private void sendData(byte[] chunk, Runnable applied) {
@@ -275,11 +275,11 @@ final class SlotExport {
             task.backlogBytes = backlog.bytes() + bytesInFlight;
             applied.run();
         };
-        request(then, ascii("CLUSTER"), ascii("IMPORTSLOTS"), ascii(task.migration.id()), ascii("DATA"), chunk);
+        request(then, ByteText.bytes("CLUSTER"), ByteText.bytes("IMPORTSLOTS"), ByteText.bytes(task.migration.id()), ByteText.bytes("DATA"), chunk);
     }
 
     private void importRequest(String step, Consumer<Reply> then) {
-        request(then, ascii("CLUSTER"), ascii("IMPORTSLOTS"), ascii(task.migration.id()), ascii(step));
+        request(then, ByteText.bytes("CLUSTER"), ByteText.bytes("IMPORTSLOTS"), ByteText.bytes(task.migration.id()), ByteText.bytes(step));
     }
 
     private void request(Consumer<Reply> then, byte[]... command) {
@@ -307,7 +307,4 @@ final class SlotExport {
         return host.instance().clock.nowMillis();
     }
 
-    private static byte[] ascii(String word) {
-        return word.getBytes(StandardCharsets.US_ASCII);
-    }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.store.state.client;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.store.state.gate.CommitRounds;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.ByteKey;
@@ -32,16 +33,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Tracking {
 
-    private static final byte[] INVALIDATE = ascii("invalidate");
-    private static final byte[] REDIRECT_BROKEN = ascii("tracking-redir-broken");
-    private static final byte[] MESSAGE = ascii("message");
-    private static final byte[] CHANNEL = ascii("__redis__:invalidate");
+    private static final byte[] INVALIDATE = ByteText.bytes("invalidate");
+    private static final byte[] REDIRECT_BROKEN = ByteText.bytes("tracking-redir-broken");
+    private static final byte[] MESSAGE = ByteText.bytes("message");
+    private static final byte[] CHANNEL = ByteText.bytes("__redis__:invalidate");
     /** The maximum number of keys evicted from the tracking table per call. */
     private static final int EVICTIONS_PER_CALL_MAX = 1000;
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
 
     /**
      * The BCAST clients of one prefix, and the changed keys not yet announced, each with the ID of the writing client

@@ -35,14 +35,14 @@ final class FieldExpiryCommands {
 
     private static final String PER_FIELD = "O(N) for N fields.";
     private static final byte[] NX = ByteText.bytes("NX");
-    private static final byte[] HDEL = ascii("HDEL");
-    private static final byte[] HSET = ascii("HSET");
-    private static final byte[] HSETEX = ascii("HSETEX");
-    private static final byte[] HPEXPIREAT = ascii("HPEXPIREAT");
-    private static final byte[] HPERSIST = ascii("HPERSIST");
-    private static final byte[] FIELDS = ascii("FIELDS");
-    private static final byte[] PXAT = ascii("PXAT");
-    private static final byte[] KEEPTTL = ascii("KEEPTTL");
+    private static final byte[] HDEL = ByteText.bytes("HDEL");
+    private static final byte[] HSET = ByteText.bytes("HSET");
+    private static final byte[] HSETEX = ByteText.bytes("HSETEX");
+    private static final byte[] HPEXPIREAT = ByteText.bytes("HPEXPIREAT");
+    private static final byte[] HPERSIST = ByteText.bytes("HPERSIST");
+    private static final byte[] FIELDS = ByteText.bytes("FIELDS");
+    private static final byte[] PXAT = ByteText.bytes("PXAT");
+    private static final byte[] KEEPTTL = ByteText.bytes("KEEPTTL");
 
     /** Per-field replies of HTTL and HPERSIST for a missing field and for a field without a TTL. */
     private static final int NO_FIELD = -2;
@@ -87,9 +87,6 @@ final class FieldExpiryCommands {
 
     private FieldExpiryCommands() {}
 
-    private static byte[] ascii(String word) {
-        return word.getBytes(StandardCharsets.US_ASCII);
-    }
 
     private static Command hash(String name, String summary, String since, int arity, CommandFlag... flags) {
         return command(name, summary)

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.list;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import java.nio.charset.StandardCharsets;
@@ -77,10 +78,10 @@ enum Side {
 
     final String popEvent;
 
-    private static final byte[] LPOP = ascii("LPOP");
-    private static final byte[] RPOP = ascii("RPOP");
-    private static final byte[] LEFT_WORD = ascii("left");
-    private static final byte[] RIGHT_WORD = ascii("right");
+    private static final byte[] LPOP = ByteText.bytes("LPOP");
+    private static final byte[] RPOP = ByteText.bytes("RPOP");
+    private static final byte[] LEFT_WORD = ByteText.bytes("left");
+    private static final byte[] RIGHT_WORD = ByteText.bytes("right");
 
     Side(String pushEvent, String popEvent) {
         this.pushEvent = pushEvent;
@@ -98,9 +99,6 @@ enum Side {
         return LEFT;
     }
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
 
     /** Returns the command that a pop is propagated as. */
     byte[] popCommand() {

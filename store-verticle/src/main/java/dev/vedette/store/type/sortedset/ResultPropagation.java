@@ -1,5 +1,6 @@
 package dev.vedette.store.type.sortedset;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.store.command.Call;
 import dev.vedette.syntax.Doubles;
 import java.nio.charset.StandardCharsets;
@@ -7,15 +8,12 @@ import java.nio.charset.StandardCharsets;
 /** Propagates a stored sorted set by content, for commands with an option that older replicas lack. */
 final class ResultPropagation {
 
-    private static final byte[] DEL = ascii("DEL");
-    private static final byte[] ZADD = ascii("ZADD");
+    private static final byte[] DEL = ByteText.bytes("DEL");
+    private static final byte[] ZADD = ByteText.bytes("ZADD");
     private static final int MEMBERS_PER_COMMAND = 512;
 
     private ResultPropagation() {}
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
 
     /** Propagates DEL and ZADD in place of a command that has stored the result at the key argument. */
     static void propagate(Call call, int keyArg, SortedSetValue result) {
@@ -33,7 +31,7 @@ final class ResultPropagation {
             call.propagation().arg(ZADD);
             call.propagation().copyArg(keyArg);
             for (int i = 0; i < batch && members.next(); i++) {
-                call.propagation().arg(ascii(Doubles.text(members.score())));
+                call.propagation().arg(ByteText.bytes(Doubles.text(members.score())));
                 call.propagation().arg(members.member());
             }
         }

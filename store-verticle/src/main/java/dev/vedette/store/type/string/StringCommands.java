@@ -1,5 +1,6 @@
 package dev.vedette.store.type.string;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.commands.AclCategory;
 import static dev.vedette.commands.AclCategory.STRING;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
@@ -39,14 +40,14 @@ import org.jspecify.annotations.Nullable;
 /** String commands: GET, SET, INCR and related commands. */
 final class StringCommands {
 
-    private static final byte[] SET = ascii("SET");
-    private static final byte[] MSET = ascii("MSET");
-    private static final byte[] PXAT = ascii("PXAT");
-    private static final byte[] KEEPTTL = ascii("KEEPTTL");
-    static final byte[] DEL = ascii("DEL");
-    private static final byte[] UNLINK = ascii("UNLINK");
-    private static final byte[] PERSIST = ascii("PERSIST");
-    private static final byte[] PEXPIREAT = ascii("PEXPIREAT");
+    private static final byte[] SET = ByteText.bytes("SET");
+    private static final byte[] MSET = ByteText.bytes("MSET");
+    private static final byte[] PXAT = ByteText.bytes("PXAT");
+    private static final byte[] KEEPTTL = ByteText.bytes("KEEPTTL");
+    static final byte[] DEL = ByteText.bytes("DEL");
+    private static final byte[] UNLINK = ByteText.bytes("UNLINK");
+    private static final byte[] PERSIST = ByteText.bytes("PERSIST");
+    private static final byte[] PEXPIREAT = ByteText.bytes("PEXPIREAT");
     private static final byte[] EMPTY = new byte[0];
     /** Maximum string length that fits in a Java array, regardless of proto-max-bulk-len. */
     private static final long LENGTH_MAX = Integer.MAX_VALUE - 64;
@@ -207,9 +208,6 @@ final class StringCommands {
 
 static Command string(String name, String summary) { return command(name, summary).group("string").acl(AclCategory.STRING); }
 
-    private static byte[] ascii(String word) {
-        return word.getBytes(StandardCharsets.US_ASCII);
-    }
 
     // ------------------------------------------------------------------ reading
 
