@@ -94,7 +94,7 @@ final class CommandAdmission {
 
     private static boolean detectsFailures(Session session, Command command) {
         return session.options.has(Flag.VOTER)
-                || session.options.name().startsWith("sentinel-")
+                || session.isSentinel()
                 || command.has(CommandFlag.NO_AUTH)
                 || command.name().equals("ping")
                 || command.fullName().startsWith("control|");

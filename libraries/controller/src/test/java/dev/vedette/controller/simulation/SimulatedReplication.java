@@ -150,7 +150,7 @@ final class SimulatedReplication implements Store.Replication {
         link.received = data;
         if (link.equals(upstream) && !syncing) {
             store.replid = link.replid;
-            store.agent.linkChanged();
+            store.agent.linkChanged(false);
             store.apply(data);
             acknowledge();
         }

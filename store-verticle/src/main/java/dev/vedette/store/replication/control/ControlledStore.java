@@ -106,7 +106,6 @@ public final class ControlledStore implements Store {
         CountedReplicas replicas = new CountedReplicas(agent, clients.registry);
         directive.rewriteWith(rewrite);
         reports.listen(replicas);
-        reports.onLinked(agent::refresh);
         failover.delegate(replicas);
         outbox.onRejected(agent::streamRejected);
         agent.onMap(map -> failover.mapChanged());

@@ -40,7 +40,6 @@ public final class ReplicationReports {
     private final ProcessPauseGuard pauseGuard;
     private ReplicaListener listener = new ReplicaListener() {};
     private long toldSaved = -1;
-    private Runnable onLinked = () -> {};
 
     public ReplicationReports(
             System.Logger log,
@@ -71,13 +70,7 @@ public final class ReplicationReports {
     public void take(ToStore report) {
         ReplicationState state = dataset.replication;
         switch (report) {
-            case ToStore.MasterLink link -> {
-                boolean wasUp = state.isLinkUp();
-                roles.masterLink(link);
-                if (!wasUp && state.isLinkUp() && dataset.control.isManaged()) {
-                    onLinked.run();
-                }
-            }
+            case ToStore.MasterLink link -> roles.masterLink(link);
             case ToStore.ReplicaProgress progress -> progressed(progress);
             case ToStore.ReplicaGone gone -> {
                 state.replicas().remove(gone.clientId());
@@ -132,10 +125,6 @@ public final class ReplicationReports {
         }
     }
 
-    /** Sets the action that runs when a link to the map's master comes up. */
-    public void onLinked(Runnable action) {
-        onLinked = action;
-    }
 
     private static IllegalArgumentException notAReport(ToStore record) {
         return new IllegalArgumentException("not a report: " + record.getClass().getSimpleName());
