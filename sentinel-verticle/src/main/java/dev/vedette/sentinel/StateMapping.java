@@ -3,7 +3,6 @@ package dev.vedette.sentinel;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.config.SentinelSettings.Master;
 import dev.vedette.sentinel.decide.Address;
-import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.observe.HostResolver;

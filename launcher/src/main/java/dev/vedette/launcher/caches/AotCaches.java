@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -286,5 +285,4 @@ final class AotCaches {
             Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
         }
     }
-
 }

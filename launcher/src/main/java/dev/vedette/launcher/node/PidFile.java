@@ -1,7 +1,6 @@
 package dev.vedette.launcher.node;
 
 import dev.vedette.file.ConfigurationFile;
-import dev.vedette.store.config.ConfigRewriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,9 @@ final class PidFile {
         try {
             Files.writeString(file, ProcessHandle.current().pid() + "\n");
         } catch (IOException e) {
-            log.log(System.Logger.Level.WARNING, "Failed to write PID file " + file + ": " + ConfigurationFile.reason(e));
+            log.log(
+                    System.Logger.Level.WARNING,
+                    "Failed to write PID file " + file + ": " + ConfigurationFile.reason(e));
         }
     }
 
@@ -24,7 +25,9 @@ final class PidFile {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            log.log(System.Logger.Level.WARNING, "Failed to remove PID file " + file + ": " + ConfigurationFile.reason(e));
+            log.log(
+                    System.Logger.Level.WARNING,
+                    "Failed to remove PID file " + file + ": " + ConfigurationFile.reason(e));
         }
     }
 }

@@ -1,17 +1,11 @@
 package dev.vedette.launcher.system;
 
-import dev.vedette.machine.SystemCall;
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
+import dev.vedette.machine.SystemCall;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 
 /** Sends datagrams to Unix sockets, for systemd and syslog. Java's Unix socket channels support only streams. */
 public final class UnixDatagram {
@@ -28,9 +22,11 @@ public final class UnixDatagram {
 
     /** Lazy holder: linking the functions takes several milliseconds, so it is deferred until the first send. */
     private static final class Calls {
-        static final SystemCall SOCKET = new SystemCall("socket"); static final SystemCall SENDTO = new SystemCall("sendto"); static final SystemCall CLOSE = new SystemCall("close");
+        static final SystemCall SOCKET = new SystemCall("socket");
+        static final SystemCall SENDTO = new SystemCall("sendto");
+        static final SystemCall CLOSE = new SystemCall("close");
 
-private Calls() {}
+        private Calls() {}
     }
 
     private UnixDatagram() {}
@@ -46,7 +42,10 @@ private Calls() {}
         if (path.length == 0 || path.length > PATH_BYTES_MAX) {
             return false;
         }
-        int descriptor = (int) Calls.SOCKET.call(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, 0, 0, 0); if (descriptor < 0) { return false; }
+        int descriptor = (int) Calls.SOCKET.call(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, 0, 0, 0);
+        if (descriptor < 0) {
+            return false;
+        }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment address = arena.allocate(PATH_AT + path.length + 1L, Short.BYTES);
             address.set(JAVA_SHORT, 0, (short) AF_UNIX);
@@ -54,6 +53,11 @@ private Calls() {}
             // The address length includes the terminating zero for a path, but not for an abstract name.
             int length = PATH_AT + path.length + (path[0] == 0 ? 0 : 1);
             MemorySegment text = arena.allocateFrom(JAVA_BYTE, data);
-            int flags = MSG_NOSIGNAL | (blocking ? 0 : MSG_DONTWAIT); return Calls.SENDTO.call(descriptor, text.address(), data.length, flags, address.address(), length) == data.length; } finally { Calls.CLOSE.call(descriptor, 0, 0, 0, 0, 0); }
+            int flags = MSG_NOSIGNAL | (blocking ? 0 : MSG_DONTWAIT);
+            return Calls.SENDTO.call(descriptor, text.address(), data.length, flags, address.address(), length)
+                    == data.length;
+        } finally {
+            Calls.CLOSE.call(descriptor, 0, 0, 0, 0, 0);
+        }
     }
 }

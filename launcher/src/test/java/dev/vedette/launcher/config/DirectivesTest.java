@@ -215,7 +215,9 @@ class DirectivesTest {
                 .settings()
                 .masters()
                 .getFirst();
-        own.put("sentinel down-after-hint-milliseconds", String.valueOf(master.options().hintMs()));
+        own.put(
+                "sentinel down-after-hint-milliseconds",
+                String.valueOf(master.options().hintMs()));
         own.put("sentinel failover-emptied-master", master.options().failoverEmptied() ? "yes" : "no");
         assertEquals(own, listed);
     }

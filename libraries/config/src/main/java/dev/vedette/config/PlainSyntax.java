@@ -222,7 +222,8 @@ sealed interface PlainSyntax extends Syntax {
          * invalid.
          */
         static @Nullable Long decimal(String word) {
-            Long number = fitting(word, 10); return number != null && number.toString().equals(word) ? number : null;
+            Long number = fitting(word, 10);
+            return number != null && number.toString().equals(word) ? number : null;
         }
 
         private static @Nullable Long octal(String word) {
@@ -281,7 +282,5 @@ sealed interface PlainSyntax extends Syntax {
                     word.length() > 1 && word.endsWith("%") ? decimal(word.substring(0, word.length() - 1)) : null;
             return percent == null || percent < 0 ? null : Long.valueOf(-percent);
         }
-
-
     }
 }

@@ -19,7 +19,9 @@ public interface Syntax {
     ParsedValue read(List<String> words, Object current);
 
     /** Formats the value for CONFIG GET. */
-    default String show(Object value) { return value.toString(); }
+    default String show(Object value) {
+        return value.toString();
+    }
 
     /**
      * Formats the value as configuration file lines.
@@ -27,7 +29,9 @@ public interface Syntax {
      * @param name the directive's primary name
      * @return the lines in order; empty if omitting the directive expresses the value
      */
-    default List<RewriteLine> rewrite(String name, Object value, Object defaultValue) { return List.of(new RewriteLine(name + " " + show(value), !value.equals(defaultValue))); }
+    default List<RewriteLine> rewrite(String name, Object value, Object defaultValue) {
+        return List.of(new RewriteLine(name + " " + show(value), !value.equals(defaultValue)));
+    }
 
     /** Returns lines that set this value regardless of earlier lines, even if it is the default. */
     default List<String> override(String name, Object value, Object defaultValue) {

@@ -141,11 +141,6 @@ final class Segment {
         return probe(home(hash), tag(hash), tags);
     }
 
-    /** Returns the number of entries. */
-    public int size() {
-        return used;
-    }
-
     public int slotCount() {
         return slotCount;
     }

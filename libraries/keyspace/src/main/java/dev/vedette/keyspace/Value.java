@@ -108,18 +108,6 @@ public abstract class Value {
         return null;
     }
 
-    /** Prefetches the slot where a lookup of the hash starts; see {@link ElementGroup}. */
-    public int prefetchSlot(long hash) {
-        ElementGroup group = groupToPrefetch(hash);
-        return group == null ? 0 : group.prefetchSlot(hash);
-    }
-
-    /** Prefetches the element with the hash. This is the step after {@link #prefetchSlot}. */
-    public int prefetchElement(long hash) {
-        ElementGroup group = groupToPrefetch(hash);
-        return group == null ? 0 : group.prefetchElement(group.likelyPosition(hash));
-    }
-
     /** Returns an independent copy with the same content and encoding. */
     public abstract Value copy();
 }

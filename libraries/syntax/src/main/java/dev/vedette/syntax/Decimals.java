@@ -106,6 +106,8 @@ public final class Decimals {
         return negative ? -value : value;
     }
 
-/** Like {@link Long#parseUnsignedLong(String)}, but a negative number wraps around, as with C's strtoull. */
-public static long parseUnsigned(String text) { return text.startsWith("-") ? -Long.parseUnsignedLong("+" + text.substring(1)) : Long.parseUnsignedLong(text); }
+    /** Like {@link Long#parseUnsignedLong(String)}, but a negative number wraps around, as with C's strtoull. */
+    public static long parseUnsigned(String text) {
+        return text.startsWith("-") ? -Long.parseUnsignedLong("+" + text.substring(1)) : Long.parseUnsignedLong(text);
+    }
 }

@@ -9,10 +9,6 @@ public record SlotRange(int first, int last) {
         }
     }
 
-    public int size() {
-        return last - first + 1;
-    }
-
     /** Formats the range as CLUSTER NODES does. */
     @Override
     public String toString() {

@@ -1,10 +1,10 @@
 package dev.vedette.sentinel.config;
 
-import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.config.ConfigEditor;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Syntax;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
+import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.syntax.UnreadableTextException;
 import java.util.List;
@@ -87,7 +87,8 @@ final class ConfigRewrite {
     }
 
     private void writeMaster(SentinelSettings.Master master) {
-        String name = master.name(); MasterSettings options = master.options();
+        String name = master.name();
+        MasterSettings options = master.options();
         sentinel(true, "monitor", name, master.host(), String.valueOf(master.port()), String.valueOf(options.quorum()));
         ofMaster("down-after-milliseconds", name, options.downAfterMs(), SentinelSettings.DEFAULT_DOWN_AFTER_MILLIS);
         ofMaster(

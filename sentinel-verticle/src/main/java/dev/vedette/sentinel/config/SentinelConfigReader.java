@@ -1,11 +1,11 @@
 package dev.vedette.sentinel.config;
 
-import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
 import dev.vedette.config.ParsedValue;
 import dev.vedette.sentinel.config.SentinelSettings.Address;
 import dev.vedette.sentinel.config.SentinelSettings.KnownSentinel;
+import dev.vedette.sentinel.decide.MasterSettings;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;
@@ -602,7 +602,19 @@ public final class SentinelConfigReader {
                     name,
                     address.host(),
                     address.port(),
-                    new MasterSettings(quorum, downAfterMillis, failoverTimeoutMillis, parallelSyncs, rebootDownAfterMillis, hintMillis, failoverEmptied, notificationScript, clientReconfigScript, authUser, authPass, renames),
+                    new MasterSettings(
+                            quorum,
+                            downAfterMillis,
+                            failoverTimeoutMillis,
+                            parallelSyncs,
+                            rebootDownAfterMillis,
+                            hintMillis,
+                            failoverEmptied,
+                            notificationScript,
+                            clientReconfigScript,
+                            authUser,
+                            authPass,
+                            renames),
                     configEpoch,
                     leaderEpoch,
                     replicas,

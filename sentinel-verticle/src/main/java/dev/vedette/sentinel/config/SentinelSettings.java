@@ -1,10 +1,7 @@
 package dev.vedette.sentinel.config;
 
 import dev.vedette.sentinel.decide.MasterSettings;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -45,16 +42,21 @@ public record SentinelSettings(
         masters = List.copyOf(masters);
     }
 
-
-
-
-
-/** Returns a copy with one option of SENTINEL CONFIG SET changed. The value must be valid. */
-public SentinelSettings with(String option, String value) {
-String credential = value.isEmpty() ? null : value;
-return new SentinelSettings(myId, currentEpoch, denyScriptsReconfig, option.equals("resolve-hostnames") ? value.equalsIgnoreCase("yes") : resolveHostnames,
-option.equals("announce-hostnames") ? value.equalsIgnoreCase("yes") : announceHostnames, option.equals("announce-ip") ? value : announceIp, option.equals("announce-port") ? Integer.parseInt(value) : announcePort,
-option.equals("sentinel-user") ? credential : sentinelUser, option.equals("sentinel-pass") ? credential : sentinelPass, masters); }
+    /** Returns a copy with one option of SENTINEL CONFIG SET changed. The value must be valid. */
+    public SentinelSettings with(String option, String value) {
+        String credential = value.isEmpty() ? null : value;
+        return new SentinelSettings(
+                myId,
+                currentEpoch,
+                denyScriptsReconfig,
+                option.equals("resolve-hostnames") ? value.equalsIgnoreCase("yes") : resolveHostnames,
+                option.equals("announce-hostnames") ? value.equalsIgnoreCase("yes") : announceHostnames,
+                option.equals("announce-ip") ? value : announceIp,
+                option.equals("announce-port") ? Integer.parseInt(value) : announcePort,
+                option.equals("sentinel-user") ? credential : sentinelUser,
+                option.equals("sentinel-pass") ? credential : sentinelPass,
+                masters);
+    }
 
     /** Returns a copy with the sentinel's persistent state: run ID, current epoch and masters. */
     public SentinelSettings holding(String newId, long newEpoch, List<Master> newMasters) {

@@ -90,12 +90,7 @@ public sealed interface Effect {
      *
      * @param brief whether the reply may omit the sections that no decision reads, because a decision waits for it
      */
-    record SendInfo(LinkId.ToNode link, boolean brief) implements Effect {
-        /** Requests the default sections. */
-        public SendInfo(LinkId.ToNode link) {
-            this(link, false);
-        }
-    }
+    record SendInfo(LinkId.ToNode link, boolean brief) implements Effect {}
 
     /** Publishes a hello on {@code __sentinel__:hello}. The reply arrives as {@link Event.HelloPublished}. */
     record PublishHello(LinkId link, Hello hello) implements Effect {}

@@ -98,11 +98,16 @@ final class SentinelConfigCommands {
         }
     }
 
-    private static boolean isValid(String option, String value) { return switch (option) {
-case "resolve-hostnames", "announce-hostnames" -> SentinelArguments.yesOrNo(value).isPresent();
-case "announce-ip", "sentinel-user", "sentinel-pass" -> true;
-case "announce-port" -> SentinelArguments.integer(value).filter(port -> port >= 0 && port <= 65535).isPresent();
-// An ordinary directive (loglevel), which is not among the settings.
+    private static boolean isValid(String option, String value) {
+        return switch (option) {
+            case "resolve-hostnames", "announce-hostnames" ->
+                SentinelArguments.yesOrNo(value).isPresent();
+            case "announce-ip", "sentinel-user", "sentinel-pass" -> true;
+            case "announce-port" ->
+                SentinelArguments.integer(value)
+                        .filter(port -> port >= 0 && port <= 65535)
+                        .isPresent();
+            // An ordinary directive (loglevel), which is not among the settings.
             default ->
                 Optional.ofNullable(Directives.find(option))
                         .filter(directive -> directive.readLine(List.of(value), directive.defaultValue())

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,11 +45,7 @@ class ConfigRewriteTest {
 
     private static SentinelSettings.Master master(
             SentinelSettings.Master old, int port, List<Address> replicas, List<KnownSentinel> sentinels) {
-        return new SentinelSettings.Master(
-                old.name(),
-                old.host(),
-                port,
-                old.options(), 5, 5, replicas, sentinels);
+        return new SentinelSettings.Master(old.name(), old.host(), port, old.options(), 5, 5, replicas, sentinels);
     }
 
     /** The expected text is that of redis-sentinel 7.0.15, except for the order of its first three generated lines. */
@@ -187,7 +182,9 @@ class ConfigRewriteTest {
                     ByteText.bytes("# f\u00fcr\nsentinel monitor m 10.0.0.1 1 1\nsentinel auth-pass m " + password));
             for (int round = 0; round < 2; round++) {
                 SentinelConfig config = read(new ConfigFile(file).read());
-                assertEquals(password, config.settings().masters().getFirst().options().authPass());
+                assertEquals(
+                        password,
+                        config.settings().masters().getFirst().options().authPass());
                 new ConfigFile(file).rewrite(config);
             }
             assertTrue(ByteText.of(Files.readAllBytes(file)).startsWith("# f\u00fcr\nsentinel monitor m "));
@@ -210,7 +207,11 @@ class ConfigRewriteTest {
         assertEquals("secret", again.requirepass().orElseThrow());
         assertEquals(List.of(List.of("app", "on", ">new")), again.users());
         SentinelSettings.Master master = again.settings().masters().getFirst();
-        assertEquals(List.of("10.0.0.2", "p"), List.of(master.host(), String.valueOf(master.options().authPass())));
-        assertEquals(config.settings().masters().getFirst().options().renamedCommands(), master.options().renamedCommands());
+        assertEquals(
+                List.of("10.0.0.2", "p"),
+                List.of(master.host(), String.valueOf(master.options().authPass())));
+        assertEquals(
+                config.settings().masters().getFirst().options().renamedCommands(),
+                master.options().renamedCommands());
     }
 }

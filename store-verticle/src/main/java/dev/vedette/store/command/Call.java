@@ -329,11 +329,6 @@ public final class Call extends Request {
         return ofType(lookupForWrite(arg), type);
     }
 
-    /** Like {@link #read}, for a key given as bytes. */
-    public <V extends Value> @Nullable V read(byte[] key, Class<V> type) {
-        return ofType(database.lookup(key, 0, key.length), type);
-    }
-
     /** Like {@link #write}, for a key given as bytes. */
     public <V extends Value> @Nullable V write(byte[] key, Class<V> type) {
         return ofType(database.lookupForWrite(key, 0, key.length), type);
@@ -440,12 +435,7 @@ public final class Call extends Request {
         dataset.keyChanges.touched(database, args, arg);
     }
 
-    /** Like {@link #modified(int, NotifyClass, String)}, for a key given as bytes. */
-    public void modified(byte[] key, NotifyClass notifyClass, String event) {
-        modified(database.number(), key, notifyClass, event);
-    }
-
-    /** Like {@link #modified(byte[], NotifyClass, String)}, in another database. */
+    /** Like {@link #modified(int, NotifyClass, String)}, for a key given as bytes in any database. */
     public void modified(int inDatabase, byte[] key, NotifyClass notifyClass, String event) {
         changes++;
         touched(inDatabase, key, notifyClass, event);
@@ -498,14 +488,6 @@ public final class Call extends Request {
         if (value.size() == 0) {
             database.remove(args.array(arg), args.offset(arg), args.length(arg));
             notifyOnly(arg, NotifyClass.GENERIC, "del");
-        }
-    }
-
-    /** Like {@link #removeIfEmpty(int, Value)}, for a key given as bytes. */
-    public void removeIfEmpty(byte[] key, Value value) {
-        if (value.size() == 0) {
-            database.remove(key, 0, key.length);
-            notifyOnly(key, NotifyClass.GENERIC, "del");
         }
     }
 

@@ -18,13 +18,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record MultiPop(int firstKey, int endKey, boolean high, long count) {
 
-/** Pops from one key argument and replies. Returns false if the key is missing or WRONGTYPE has been sent. */
-@FunctionalInterface
-public interface Attempt { boolean pop(Call call, int key, MultiPop request); }
+    /** Pops from one key argument and replies. Returns false if the key is missing or WRONGTYPE has been sent. */
+    @FunctionalInterface
+    public interface Attempt {
+        boolean pop(Call call, int key, MultiPop request);
+    }
 
-/** Parses {@code numkeys key ... low|high [COUNT count]}. Replies with an error and returns null if it is invalid. */
-public static @Nullable MultiPop parse(Call call, int numkeysArg, String low, String high) {
-Args args = call.args();
+    /** Parses {@code numkeys key ... low|high [COUNT count]}. Replies with an error and returns null if it is invalid. */
+    public static @Nullable MultiPop parse(Call call, int numkeysArg, String low, String high) {
+        Args args = call.args();
         long numkeys = call.integerArg(numkeysArg, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
         if (call.failed()) {
             return null;
@@ -53,24 +55,44 @@ Args args = call.args();
         return call.failed() ? null : new MultiPop(numkeysArg + 1, where, fromHigh, count);
     }
 
-/** Pops, or replies with nil if all keys are missing. */
-public void popOrNil(Call call, Attempt attempt) { if (!tryKeys(call, attempt)) { call.out().nilArray(); } }
+    /** Pops, or replies with nil if all keys are missing. */
+    public void popOrNil(Call call, Attempt attempt) {
+        if (!tryKeys(call, attempt)) {
+            call.out().nilArray();
+        }
+    }
 
-/** Pops immediately if possible. Otherwise blocks the client until a key is ready or the timeout expires. */
-public void popOrWait(Call call, int timeoutArg, ValueType type, Attempt attempt) {
-long deadlineMillis = call.deadlineArg(timeoutArg);
-if (tryKeys(call, attempt)) { return; }
-if (!call.mayBlock()) { call.out().nilArray(); return; }
-List<byte[]> keys = new ArrayList<>();
-for (int key = firstKey; key < endKey; key++) { keys.add(call.bytes(key)); }
-call.waitForKeys(keys, type, deadlineMillis, (again, ready) -> attempt.pop(again, argOf(again.args(), ready), this), session -> session.replies().nilArray());
-}
+    /** Pops immediately if possible. Otherwise blocks the client until a key is ready or the timeout expires. */
+    public void popOrWait(Call call, int timeoutArg, ValueType type, Attempt attempt) {
+        long deadlineMillis = call.deadlineArg(timeoutArg);
+        if (tryKeys(call, attempt)) {
+            return;
+        }
+        if (!call.mayBlock()) {
+            call.out().nilArray();
+            return;
+        }
+        List<byte[]> keys = new ArrayList<>();
+        for (int key = firstKey; key < endKey; key++) {
+            keys.add(call.bytes(key));
+        }
+        call.waitForKeys(
+                keys,
+                type,
+                deadlineMillis,
+                (again, ready) -> attempt.pop(again, argOf(again.args(), ready), this),
+                session -> session.replies().nilArray());
+    }
 
-/** Tries the keys in order. Returns whether a reply or an error has been sent. */
-private boolean tryKeys(Call call, Attempt attempt) {
-for (int key = firstKey; key < endKey && !call.failed(); key++) { if (attempt.pop(call, key, this)) { return true; } }
-return call.failed();
-}
+    /** Tries the keys in order. Returns whether a reply or an error has been sent. */
+    private boolean tryKeys(Call call, Attempt attempt) {
+        for (int key = firstKey; key < endKey && !call.failed(); key++) {
+            if (attempt.pop(call, key, this)) {
+                return true;
+            }
+        }
+        return call.failed();
+    }
 
     private int argOf(Args args, byte[] key) {
         for (int arg = firstKey; arg < endKey; arg++) {

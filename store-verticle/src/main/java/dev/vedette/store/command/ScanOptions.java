@@ -1,9 +1,9 @@
 package dev.vedette.store.command;
 
-import dev.vedette.syntax.Decimals;
-import dev.vedette.keyspace.Value;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
+import dev.vedette.keyspace.Value;
+import dev.vedette.syntax.Decimals;
 import dev.vedette.syntax.Glob;
 import java.util.Arrays;
 import org.jetbrains.annotations.ApiStatus;
@@ -24,19 +24,24 @@ public final class ScanOptions {
         SORTED_SET
     }
 
-    private boolean namesOnly; private int replies;
+    private boolean namesOnly;
+    private int replies;
     private long count = COUNT_DEFAULT;
     private byte @Nullable [] pattern;
     private @Nullable String type;
 
     private ScanOptions() {}
 
-/** Parses a cursor, an unsigned 64-bit number. Replies with an error if it is invalid. */
-public static long cursorArg(Call call, int arg) { String text = call.args().latin(arg);
-try {
-return text.isEmpty() ? 0 : Decimals.parseUnsigned(text);
-} catch (NumberFormatException invalid) { call.fail(INVALID_CURSOR); return 0; } }
-
+    /** Parses a cursor, an unsigned 64-bit number. Replies with an error if it is invalid. */
+    public static long cursorArg(Call call, int arg) {
+        String text = call.args().latin(arg);
+        try {
+            return text.isEmpty() ? 0 : Decimals.parseUnsigned(text);
+        } catch (NumberFormatException invalid) {
+            call.fail(INVALID_CURSOR);
+            return 0;
+        }
+    }
 
     /** Parses the options starting at {@code firstArg}. Replies with an error and returns null if they are invalid. */
     public static @Nullable ScanOptions parse(Call call, int firstArg, Target target) {
@@ -101,21 +106,34 @@ return text.isEmpty() ? 0 : Decimals.parseUnsigned(text);
 
     // ------------------------------------------------------------------ the reply
 
-/** Writes the matching elements of one scan step, counts them with {@link #addReply}, and returns the next cursor. */
-@FunctionalInterface
-public interface Step<V> { long scan(V value, long cursor, ScanOptions options); }
+    /** Writes the matching elements of one scan step, counts them with {@link #addReply}, and returns the next cursor. */
+    @FunctionalInterface
+    public interface Step<V> {
+        long scan(V value, long cursor, ScanOptions options);
+    }
 
-/** Runs SSCAN, HSCAN or ZSCAN. As in Redis, the options are not validated if the key is missing. */
-public static <V extends Value> void scanValue(Call call, Class<V> type, Target target, Step<V> step) {
-long cursor = cursorArg(call, 2);
-V value = call.failed() ? null : call.read(1, type);
-if (call.failed()) { return; }
-if (value == null) { close(call, open(call), 0, 0); return; }
-ScanOptions options = parse(call, 3, target);
-if (options != null) { int mark = open(call); long next = step.scan(value, cursor, options); close(call, mark, next, options.replies); }
-}
+    /** Runs SSCAN, HSCAN or ZSCAN. As in Redis, the options are not validated if the key is missing. */
+    public static <V extends Value> void scanValue(Call call, Class<V> type, Target target, Step<V> step) {
+        long cursor = cursorArg(call, 2);
+        V value = call.failed() ? null : call.read(1, type);
+        if (call.failed()) {
+            return;
+        }
+        if (value == null) {
+            close(call, open(call), 0, 0);
+            return;
+        }
+        ScanOptions options = parse(call, 3, target);
+        if (options != null) {
+            int mark = open(call);
+            long next = step.scan(value, cursor, options);
+            close(call, mark, next, options.replies);
+        }
+    }
 
-public void addReply() { replies++; }
+    public void addReply() {
+        replies++;
+    }
 
     /** Starts a reply whose next cursor is not yet known. Returns the mark to pass to {@link #close}. */
     public static int open(Call call) {

@@ -1,8 +1,8 @@
 package dev.vedette.store.config;
 
-import dev.vedette.file.ConfigurationFile;
 import dev.vedette.config.Directive;
 import dev.vedette.config.Directives;
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.ConfigLines;

@@ -131,7 +131,6 @@ public final class ConfigRewriter {
         return Arrays.stream(account.split(" ", -1)).map(Quoting::word).collect(Collectors.joining(" "));
     }
 
-
     /** A cluster node takes its master from the map, and refuses to start with {@code replicaof}. */
     private static Object valueToStore(Directive directive, ServerConfig config) {
         return directive.name().equals("replicaof") && config.getBool("cluster-enabled")

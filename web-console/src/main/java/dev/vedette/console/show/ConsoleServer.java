@@ -79,12 +79,7 @@ public final class ConsoleServer {
                 .setTcpKeepAlive(true)));
     }
 
-    /** Starts listening and returns the actual port. Fails if the port is in use. */
-    public Future<Integer> listen() {
-        return listen(api -> {});
-    }
-
-    /** Like {@link #listen()}, with additional routes. */
+    /** Starts listening, with additional routes, and returns the actual port. Fails if the port is in use. */
     public Future<Integer> listen(Consumer<Api> routes) {
         state.advance(cluster.view(clock.getAsLong()));
         Router router = Router.router(vertx);

@@ -296,12 +296,18 @@ public final class ControlAgent {
         }
     }
 
-/**
- * Call when the state of the master link has changed.
- *
- * @param cameUp whether the link to the map's master has just come up, which is reported without waiting for a tick
- */
-public void linkChanged(boolean cameUp) { if (cameUp) { refresh(); } else { recordEpoch(store.condition().linked()); } }
+    /**
+     * Call when the state of the master link has changed.
+     *
+     * @param cameUp whether the link to the map's master has just come up, which is reported without waiting for a tick
+     */
+    public void linkChanged(boolean cameUp) {
+        if (cameUp) {
+            refresh();
+        } else {
+            recordEpoch(store.condition().linked());
+        }
+    }
 
     private void recordEpoch(boolean synced) {
         if (observeEpoch(synced)) {

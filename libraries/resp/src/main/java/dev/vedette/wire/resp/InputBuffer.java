@@ -1,5 +1,6 @@
 package dev.vedette.wire.resp;
 
+import dev.vedette.syntax.Decimals;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 
@@ -67,22 +68,8 @@ final class InputBuffer {
 
     /** Parses a canonical decimal integer of up to 18 digits. Returns {@link Long#MIN_VALUE} for any other input. */
     static long integer(byte[] data, int from, int to) {
-        int at = from;
-        boolean negative = at < to && data[at] == '-';
-        if (negative) {
-            at++;
-        }
-        if (at == to || to - at > 18 || (data[at] == '0' && (to - at > 1 || negative))) {
-            return Long.MIN_VALUE;
-        }
-        long value = 0;
-        for (; at < to; at++) {
-            int digit = data[at] - '0';
-            if (digit < 0 || digit > 9) {
-                return Long.MIN_VALUE;
-            }
-            value = value * 10 + digit;
-        }
-        return negative ? -value : value;
+        int length = to - from;
+        boolean valid = Decimals.isInteger(data, from, length) && length <= (data[from] == '-' ? 19 : 18);
+        return valid ? Decimals.parse(data, from, length) : Long.MIN_VALUE;
     }
 }

@@ -4,11 +4,7 @@ import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -86,7 +82,6 @@ final class PemFile {
             return bytes;
         }
     }
-
 
     /** Returns the certificates in file order, at least one. */
     List<StoredCertificate> certificates() throws TlsException {

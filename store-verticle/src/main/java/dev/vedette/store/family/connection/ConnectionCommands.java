@@ -54,7 +54,9 @@ public final class ConnectionCommands {
                         .arity(2)
                         .flags(LOADING, STALE, FAST)
                         .runs(call -> bulk(call, 1)),
-                connection("hello", "Negotiates the protocol version, and optionally authenticates and names the client.")
+                connection(
+                                "hello",
+                                "Negotiates the protocol version, and optionally authenticates and names the client.")
                         .since("6.0.0")
                         .complexity("O(1)")
                         .arity(-1)
@@ -89,7 +91,9 @@ public final class ConnectionCommands {
                         .runs(ConnectionCommands::select));
     }
 
-private static Command connection(String name, String summary) { return command(name, summary).group("connection").acl(AclCategory.CONNECTION); }
+    private static Command connection(String name, String summary) {
+        return command(name, summary).group("connection").acl(AclCategory.CONNECTION);
+    }
 
     private static void bulk(Call call, int arg) {
         Args args = call.args();

@@ -1,6 +1,5 @@
 package dev.vedette.store.family.key;
 
-import dev.vedette.syntax.ByteText;
 import static dev.vedette.commands.AclCategory.DANGEROUS;
 import static dev.vedette.commands.AclCategory.KEYSPACE;
 import static dev.vedette.commands.CommandFlag.MOVABLEKEYS;
@@ -26,6 +25,7 @@ import dev.vedette.store.state.gate.HeldReplies;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.EndlessWait;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.DataNames;
 import dev.vedette.wire.rdb.DataFeature;
 import dev.vedette.wire.resp.Reply;
@@ -208,12 +208,12 @@ public final class MigrateCommand {
                 commands);
     }
 
-
     private static List<byte[]> restore(Call call, byte[] key, Object entry, byte[] payload, boolean replace) {
         long expireAt = Entries.expireAt(entry);
         long left = expireAt < 0 ? 0 : Math.max(1, expireAt - call.nowMillis());
         String name = call.inClusterMode() ? "RESTORE-ASKING" : "RESTORE";
-        List<byte[]> words = new ArrayList<>(List.of(ByteText.bytes(name), key, ByteText.bytes(Long.toString(left)), payload));
+        List<byte[]> words =
+                new ArrayList<>(List.of(ByteText.bytes(name), key, ByteText.bytes(Long.toString(left)), payload));
         if (replace) {
             words.add(ByteText.bytes("REPLACE"));
         }

@@ -138,7 +138,9 @@ public final class PubSubCommands {
                         .runs(call -> unsubscribe(call, Kind.CHANNEL)));
     }
 
-private static Command pubsub(String name, String summary) { return command(name, summary).group("pubsub"); }
+    private static Command pubsub(String name, String summary) {
+        return command(name, summary).group("pubsub");
+    }
 
     private Command list(String name, String since, Kind kind, String summary) {
         return pubsub(name, summary)

@@ -70,7 +70,9 @@ public final class TransactionCommands {
                         .runs(this::watch));
     }
 
-private static Command transaction(String name, String summary) { return command(name, summary).group("transactions").acl(AclCategory.TRANSACTION); }
+    private static Command transaction(String name, String summary) {
+        return command(name, summary).group("transactions").acl(AclCategory.TRANSACTION);
+    }
 
     private static void multi(Call call) {
         Session session = call.session();

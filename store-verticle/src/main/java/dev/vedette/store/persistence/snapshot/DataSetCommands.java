@@ -1,14 +1,13 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.syntax.ByteText;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Value;
 import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.type.DataTypes;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.rdb.RdbSink;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Writes a dataset as RESP commands, for an AOF base with {@code aof-use-rdb-preamble no}. A value that its type does not rewrite is
@@ -101,7 +100,6 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
 
     // ------------------------------------------------------------------ bytes
 
-
     @Override
     public void command(byte[]... words) throws IOException {
         header('*', words.length);
@@ -143,7 +141,8 @@ final class DataSetCommands implements DataSetWriter, CommandWriter {
         length += count;
     }
 
-    private void flush() throws IOException { if (length > 0) {
+    private void flush() throws IOException {
+        if (length > 0) {
             out.write(buffer, 0, length);
             length = 0;
         }

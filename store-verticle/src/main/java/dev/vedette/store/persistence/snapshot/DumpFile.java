@@ -1,12 +1,11 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.file.ConfigurationFile;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.file.FileErrors;
 import dev.vedette.file.Fsync;
-import dev.vedette.store.config.ConfigRewriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,9 @@
 package dev.vedette.store.persistence.snapshot;
 
-import dev.vedette.file.ConfigurationFile;
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.WARNING;
 
-import dev.vedette.store.config.ConfigRewriter;
+import dev.vedette.file.ConfigurationFile;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Outcome;
 import dev.vedette.store.persistence.snapshot.DumpLoader.Purpose;
 import dev.vedette.store.platform.thread.BackgroundPace;

@@ -51,9 +51,15 @@ final class EntryWriter {
             case FREQUENCY -> out.frequency(Access.counter(Entries.access(entry), nowMillis, lfuDecayMinutes));
             case NOTHING -> {}
         }
-        Value value = Entries.value(entry); if (value != null) { requireVersionFor(entry, value); } out.nextKey(Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry)); writeValue(out, entry); }
+        Value value = Entries.value(entry);
+        if (value != null) {
+            requireVersionFor(entry, value);
+        }
+        out.nextKey(Entries.keyArray(entry), Entries.keyOffset(entry), Entries.keyLength(entry));
+        writeValue(out, entry);
+    }
 
-private void requireVersionFor(Object entry, Value value) throws IOException {
+    private void requireVersionFor(Object entry, Value value) throws IOException {
         for (DataFeature feature : DatasetFeatures.of(value, nowMillis)) {
             if (!out.version().holds(feature)) {
                 throw new IOException("Can't store key " + Quoting.quote(Entries.key(entry)) + " in RDB version "
@@ -61,7 +67,6 @@ private void requireVersionFor(Object entry, Value value) throws IOException {
             }
         }
     }
-
 
     /** Writes an entry's type and value without its key. */
     static void writeValue(RdbWriter out, Object entry) throws IOException {

@@ -1,7 +1,6 @@
 package dev.vedette.store.persistence.snapshot;
 
 import dev.vedette.file.ConfigurationFile;
-import dev.vedette.store.config.ConfigRewriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

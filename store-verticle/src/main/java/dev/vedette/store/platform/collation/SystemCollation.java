@@ -1,16 +1,12 @@
 package dev.vedette.store.platform.collation;
 
-import dev.vedette.machine.SystemCall;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.vedette.machine.NativeAccess;
+import dev.vedette.machine.SystemCall;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +24,6 @@ final class SystemCollation implements Collation {
         static final SystemCall STRCOLL = new SystemCall("strcoll_l");
 
         private Calls() {}
-
     }
 
     private final long locale;
@@ -51,9 +46,8 @@ final class SystemCollation implements Collation {
             long locale = Calls.NEWLOCALE.call(
                     LC_COLLATE_MASK, arena.allocateFrom(name).address(), NONE, 0, 0, 0);
             return locale == NONE ? null : new SystemCollation(locale);
-        } 
+        }
     }
-
 
     @Override
     public Texts texts() {

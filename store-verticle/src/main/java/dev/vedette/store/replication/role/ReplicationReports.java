@@ -125,7 +125,6 @@ public final class ReplicationReports {
         }
     }
 
-
     private static IllegalArgumentException notAReport(ToStore record) {
         return new IllegalArgumentException("not a report: " + record.getClass().getSimpleName());
     }

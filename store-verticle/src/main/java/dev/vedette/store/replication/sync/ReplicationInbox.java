@@ -92,7 +92,9 @@ public final class ReplicationInbox {
                         .onComplete(_ -> reply(message, ""), failure -> message.fail(1, failure.getMessage()));
             case ToStore.CountKeys count -> reply(message, dataset.keyspace.size());
             case ToStore.MasterLink link -> {
-                boolean wasUp = dataset.replication.isLinkUp(); reports.take(link); control.linkChanged(!wasUp && dataset.replication.isLinkUp() && dataset.control.isManaged());
+                boolean wasUp = dataset.replication.isLinkUp();
+                reports.take(link);
+                control.linkChanged(!wasUp && dataset.replication.isLinkUp() && dataset.control.isManaged());
             }
             case ToStore report -> reports.take(report);
         }

@@ -275,11 +275,22 @@ final class SlotExport {
             task.backlogBytes = backlog.bytes() + bytesInFlight;
             applied.run();
         };
-        request(then, ByteText.bytes("CLUSTER"), ByteText.bytes("IMPORTSLOTS"), ByteText.bytes(task.migration.id()), ByteText.bytes("DATA"), chunk);
+        request(
+                then,
+                ByteText.bytes("CLUSTER"),
+                ByteText.bytes("IMPORTSLOTS"),
+                ByteText.bytes(task.migration.id()),
+                ByteText.bytes("DATA"),
+                chunk);
     }
 
     private void importRequest(String step, Consumer<Reply> then) {
-        request(then, ByteText.bytes("CLUSTER"), ByteText.bytes("IMPORTSLOTS"), ByteText.bytes(task.migration.id()), ByteText.bytes(step));
+        request(
+                then,
+                ByteText.bytes("CLUSTER"),
+                ByteText.bytes("IMPORTSLOTS"),
+                ByteText.bytes(task.migration.id()),
+                ByteText.bytes(step));
     }
 
     private void request(Consumer<Reply> then, byte[]... command) {
@@ -306,5 +317,4 @@ final class SlotExport {
     private long now() {
         return host.instance().clock.nowMillis();
     }
-
 }

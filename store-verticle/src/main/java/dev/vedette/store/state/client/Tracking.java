@@ -1,13 +1,12 @@
 package dev.vedette.store.state.client;
 
-import dev.vedette.syntax.ByteText;
 import dev.vedette.store.state.gate.CommitRounds;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.ByteKey;
 import dev.vedette.store.state.session.Replies;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.store.state.session.TrackingMode;
-import java.nio.charset.StandardCharsets;
+import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -39,7 +38,6 @@ public final class Tracking {
     private static final byte[] CHANNEL = ByteText.bytes("__redis__:invalidate");
     /** The maximum number of keys evicted from the tracking table per call. */
     private static final int EVICTIONS_PER_CALL_MAX = 1000;
-
 
     /**
      * The BCAST clients of one prefix, and the changed keys not yet announced, each with the ID of the writing client

@@ -18,7 +18,6 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.syntax.ByteText;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -86,7 +85,6 @@ final class FieldExpiryCommands {
                     .runs(FieldExpiryCommands::hgetdel));
 
     private FieldExpiryCommands() {}
-
 
     private static Command hash(String name, String summary, String since, int arity, CommandFlag... flags) {
         return command(name, summary)

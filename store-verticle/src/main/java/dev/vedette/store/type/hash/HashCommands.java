@@ -449,18 +449,18 @@ final class HashCommands {
 
     private static void hscan(Call call) {
         ScanOptions.scanValue(call, HashValue.class, ScanOptions.Target.HASH, (hash, cursor, options) -> {
-Replies out = call.out();
-        return hash.scan(
-                cursor, options.count(), (fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
-                    if (options.matches(fields, fieldOffset, fieldLength)) {
-                        out.bulk(fields, fieldOffset, fieldLength);
-                        options.addReply();
-                        if (options.withValues()) {
-                            out.bulk(values, valueOffset, valueLength);
+            Replies out = call.out();
+            return hash.scan(
+                    cursor, options.count(), (fields, fieldOffset, fieldLength, values, valueOffset, valueLength) -> {
+                        if (options.matches(fields, fieldOffset, fieldLength)) {
+                            out.bulk(fields, fieldOffset, fieldLength);
                             options.addReply();
+                            if (options.withValues()) {
+                                out.bulk(values, valueOffset, valueLength);
+                                options.addReply();
+                            }
                         }
-                    }
-                });
+                    });
         });
     }
 

@@ -1,22 +1,17 @@
 package dev.vedette.store.type.list;
 
-import dev.vedette.store.command.MultiPop;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
 import static dev.vedette.commands.KeySpec.INSERT;
 import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.commands.KeySpec.counted;
 import static dev.vedette.commands.KeySpec.range;
 
-import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.keyspace.ValueType;
-import dev.vedette.store.command.BlockedClients;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.state.session.Replies;
+import dev.vedette.store.command.MultiPop;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -72,14 +67,13 @@ final class BlockingListCommands {
 
     private BlockingListCommands() {}
 
-
     // ------------------------------------------------------------------ pops
 
     private static void popOrWait(Call call, Side side) {
         int timeoutArg = call.argc() - 1;
-        new MultiPop(1, timeoutArg, side == Side.RIGHT, 0).popOrWait(call, timeoutArg, ValueType.LIST, ListCommands::popWithKey);
+        new MultiPop(1, timeoutArg, side == Side.RIGHT, 0)
+                .popOrWait(call, timeoutArg, ValueType.LIST, ListCommands::popWithKey);
     }
-
 
     private static void blmpop(Call call) {
         MultiPop request = MultiPop.parse(call, 2, "left", "right");
@@ -87,8 +81,6 @@ final class BlockingListCommands {
             request.popOrWait(call, 1, ValueType.LIST, ListCommands::popWithKey);
         }
     }
-
-
 
     // ------------------------------------------------------------------ moves
 
@@ -121,9 +113,15 @@ final class BlockingListCommands {
         } else if (!call.mayBlock()) {
             call.out().nil();
         } else {
-            call.waitForKeys(List.of(call.bytes(1)), ValueType.LIST, deadlineMillis, (again, key) -> {
-                move(again, from, to, true);
-                return true; }, session -> session.replies().nilArray());
+            call.waitForKeys(
+                    List.of(call.bytes(1)),
+                    ValueType.LIST,
+                    deadlineMillis,
+                    (again, key) -> {
+                        move(again, from, to, true);
+                        return true;
+                    },
+                    session -> session.replies().nilArray());
         }
     }
 
@@ -152,5 +150,4 @@ final class BlockingListCommands {
             call.propagation().copyArg(4);
         }
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.vedette.store.type.list;
 
-import dev.vedette.store.command.MultiPop;
 import static dev.vedette.commands.KeySpec.ACCESS_DELETE;
 import static dev.vedette.commands.KeySpec.DELETE;
 import static dev.vedette.commands.KeySpec.INSERT;
@@ -18,9 +17,9 @@ import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
+import dev.vedette.store.command.MultiPop;
 import dev.vedette.store.state.session.Replies;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Non-blocking list commands. */
 final class ListCommands {
@@ -241,16 +240,40 @@ final class ListCommands {
 
     // ------------------------------------------------------------------ several keys
 
-
     private static void lmpop(Call call) {
-        MultiPop request = MultiPop.parse(call, 1, "left", "right"); if (request != null) { request.popOrNil(call, ListCommands::popWithKey); }
+        MultiPop request = MultiPop.parse(call, 1, "left", "right");
+        if (request != null) {
+            request.popOrNil(call, ListCommands::popWithKey);
+        }
     }
 
-
-/** Pops from one key, and replies with the key and the elements; see {@link MultiPop.Attempt}. */
-static boolean popWithKey(Call call, int arg, MultiPop request) { ListValue list = call.write(arg, ListValue.class); if (list == null) { return false; } Args args = call.args();
-Side side = request.high() ? Side.RIGHT : Side.LEFT; boolean counted = request.count() > 0; long taken = counted ? Math.min(request.count(), list.size()) : 1; Replies out = call.out(); out.array(2); out.bulk(args.array(arg), args.offset(arg), args.length(arg));
-if (counted) { replyPopped(out, list, side, taken); } else { replyEnd(out, list, side); } call.propagation().begin(counted ? 3 : 2); call.propagation().arg(side.popCommand()); call.propagation().copyArg(arg); if (counted) { call.propagation().integer(taken); } removePopped(call, arg, list, side, taken); return true; }
+    /** Pops from one key, and replies with the key and the elements; see {@link MultiPop.Attempt}. */
+    static boolean popWithKey(Call call, int arg, MultiPop request) {
+        ListValue list = call.write(arg, ListValue.class);
+        if (list == null) {
+            return false;
+        }
+        Args args = call.args();
+        Side side = request.high() ? Side.RIGHT : Side.LEFT;
+        boolean counted = request.count() > 0;
+        long taken = counted ? Math.min(request.count(), list.size()) : 1;
+        Replies out = call.out();
+        out.array(2);
+        out.bulk(args.array(arg), args.offset(arg), args.length(arg));
+        if (counted) {
+            replyPopped(out, list, side, taken);
+        } else {
+            replyEnd(out, list, side);
+        }
+        call.propagation().begin(counted ? 3 : 2);
+        call.propagation().arg(side.popCommand());
+        call.propagation().copyArg(arg);
+        if (counted) {
+            call.propagation().integer(taken);
+        }
+        removePopped(call, arg, list, side, taken);
+        return true;
+    }
 
     // ------------------------------------------------------------------ reading
 

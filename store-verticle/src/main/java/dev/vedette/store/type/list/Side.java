@@ -1,9 +1,8 @@
 package dev.vedette.store.type.list;
 
-import dev.vedette.syntax.ByteText;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
-import java.nio.charset.StandardCharsets;
+import dev.vedette.syntax.ByteText;
 
 /** The two ends of a list, with the operations, command names and keyspace event names for each. */
 enum Side {
@@ -98,7 +97,6 @@ enum Side {
         }
         return LEFT;
     }
-
 
     /** Returns the command that a pop is propagated as. */
     byte[] popCommand() {

@@ -177,7 +177,9 @@ final class SetCommands {
 
     private SetCommands() {}
 
-private static Command setCommand(String name, String summary) { return command(name, summary).group("set").acl(AclCategory.SET); }
+    private static Command setCommand(String name, String summary) {
+        return command(name, summary).group("set").acl(AclCategory.SET);
+    }
 
     // ------------------------------------------------------------------ members
 
@@ -450,7 +452,7 @@ private static Command setCommand(String name, String summary) { return command(
             writeInOnePass(out, set, count);
             return;
         }
-        SetValue drawn = SetValue.hashtable(count);
+        SetValue drawn = SetValue.hashtable();
         while (drawn.size() < count) {
             byte[] member = set.random();
             if (drawn.add(member, 0, member.length, 0)) {
@@ -476,14 +478,14 @@ private static Command setCommand(String name, String summary) { return command(
 
     private static void sscan(Call call) {
         ScanOptions.scanValue(call, SetValue.class, ScanOptions.Target.SET, (set, cursor, options) -> {
-        // As in Redis, one call returns all of a small set.
-        long count = isListpack(set, call.settings()) ? Integer.MAX_VALUE : options.count();
-        return set.scan(cursor, count, (array, offset, length) -> {
-            if (options.matches(array, offset, length)) {
-                call.out().bulk(array, offset, length);
-                options.addReply();
-            }
-        });
+            // As in Redis, one call returns all of a small set.
+            long count = isListpack(set, call.settings()) ? Integer.MAX_VALUE : options.count();
+            return set.scan(cursor, count, (array, offset, length) -> {
+                if (options.matches(array, offset, length)) {
+                    call.out().bulk(array, offset, length);
+                    options.addReply();
+                }
+            });
         });
     }
 

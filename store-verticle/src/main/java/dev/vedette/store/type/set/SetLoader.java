@@ -28,7 +28,7 @@ public final class SetLoader implements ValueLoader {
     public void member(byte[] member) throws IOException {
         SetValue set = value;
         if (set == null) {
-            set = sizeHint > intsetMax ? SetValue.hashtable(sizeHint) : SetValue.forMember(member, 0, member.length);
+            set = sizeHint > intsetMax ? SetValue.hashtable() : SetValue.forMember(member, 0, member.length);
             value = set;
         }
         if (!set.add(member, 0, member.length, intsetMax)) {

@@ -42,8 +42,8 @@ public final class SetValue extends PackableValue {
         return Decimals.isInteger(array, offset, length) ? new SetValue() : new SetValue(null, new PackedTable());
     }
 
-    /** Creates an empty {@code hashtable} set. The hint is ignored, because the table grows incrementally. */
-    public static SetValue hashtable(int sizeHint) {
+    /** Creates an empty {@code hashtable} set. */
+    public static SetValue hashtable() {
         return new SetValue(null, new PackedTable());
     }
 

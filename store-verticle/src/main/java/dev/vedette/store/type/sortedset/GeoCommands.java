@@ -63,9 +63,7 @@ final class GeoCommands {
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
                     .runs(GeoCommands::geosearch),
-            geo(
-                            "geosearchstore",
-                            "Finds the members of a geo index within a circle or a box and stores them at a key.")
+            geo("geosearchstore", "Finds the members of a geo index within a circle or a box and stores them at a key.")
                     .since("6.2.0")
                     .complexity("O(N+log(M)) for N members in the shape's bounding box and M in the set.")
                     .arity(-8)
@@ -110,7 +108,9 @@ final class GeoCommands {
 
     private GeoCommands() {}
 
-private static Command geo(String name, String summary) { return command(name, summary).group("geo").acl(AclCategory.GEO); }
+    private static Command geo(String name, String summary) {
+        return command(name, summary).group("geo").acl(AclCategory.GEO);
+    }
 
     // ------------------------------------------------------------------ coordinates, units and distances
 

@@ -1,9 +1,8 @@
 package dev.vedette.store.type.sortedset;
 
-import dev.vedette.syntax.ByteText;
 import dev.vedette.store.command.Call;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Doubles;
-import java.nio.charset.StandardCharsets;
 
 /** Propagates a stored sorted set by content, for commands with an option that older replicas lack. */
 final class ResultPropagation {
@@ -13,7 +12,6 @@ final class ResultPropagation {
     private static final int MEMBERS_PER_COMMAND = 512;
 
     private ResultPropagation() {}
-
 
     /** Propagates DEL and ZADD in place of a command that has stored the result at the key argument. */
     static void propagate(Call call, int keyArg, SortedSetValue result) {

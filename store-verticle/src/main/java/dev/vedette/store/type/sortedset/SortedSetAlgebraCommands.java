@@ -1,13 +1,11 @@
 package dev.vedette.store.type.sortedset;
 
-import static dev.vedette.store.type.sortedset.SortedSetCommands.zset;
 import static dev.vedette.commands.KeySpec.OVERWRITE;
 import static dev.vedette.commands.KeySpec.READ;
 import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.commands.KeySpec.counted;
-import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.type.sortedset.SortedSetCommands.zset;
 
-import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;

@@ -177,7 +177,9 @@ final class SortedSetCommands {
 
     private SortedSetCommands() {}
 
-static Command zset(String name, String summary) { return command(name, summary).group("sorted-set").acl(AclCategory.SORTEDSET); }
+    static Command zset(String name, String summary) {
+        return command(name, summary).group("sorted-set").acl(AclCategory.SORTEDSET);
+    }
 
     // ------------------------------------------------------------------ ZADD and ZINCRBY
 
@@ -522,17 +524,17 @@ static Command zset(String name, String summary) { return command(name, summary)
 
     private static void zscan(Call call) {
         ScanOptions.scanValue(call, SortedSetValue.class, ScanOptions.Target.SORTED_SET, (set, cursor, options) -> {
-        return set.scan(cursor, options.count(), (array, offset, length, score) -> {
-            if (options.matches(array, offset, length)) {
-                call.out().bulk(array, offset, length);
-                options.addReply();
-                if (options.withValues()) {
-                    // The score is a bulk string even in RESP3.
-                    call.out().bulk(Doubles.text(score));
+            return set.scan(cursor, options.count(), (array, offset, length, score) -> {
+                if (options.matches(array, offset, length)) {
+                    call.out().bulk(array, offset, length);
                     options.addReply();
+                    if (options.withValues()) {
+                        // The score is a bulk string even in RESP3.
+                        call.out().bulk(Doubles.text(score));
+                        options.addReply();
+                    }
                 }
-            }
-        });
+            });
         });
     }
 }

@@ -1,17 +1,13 @@
 package dev.vedette.store.type.sortedset;
 
-import dev.vedette.store.command.MultiPop;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Call;
+import dev.vedette.store.command.MultiPop;
 import dev.vedette.store.state.session.Replies;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Blocking and non-blocking pops from either end of a sorted set. */
 final class SortedSetPops {
@@ -80,35 +76,44 @@ final class SortedSetPops {
 
     // ------------------------------------------------------------------ multi-key pops
 
-private static boolean popWithKey(Call call, int key, MultiPop request) { SortedSetValue set = call.write(key, SortedSetValue.class); if (set == null) { return false; } long count = request.count();
-            Args args = call.args();
-            Replies out = call.out();
-            int taken = (int) Math.min(Math.max(1, count), set.size());
-            out.array(count == 0 ? 3 : 2);
-            out.bulk(args.array(key), args.offset(key), args.length(key));
-            if (count > 0) {
-                out.array(taken);
-            }
-            take(call, key, set, taken, request.high(), count > 0);
-            call.propagation().begin(count == 0 ? 2 : 3);
-            call.propagation().arg(request.high() ? ZPOPMAX : ZPOPMIN);
-            call.propagation().copyArg(key);
-            if (count > 0) {
-                call.propagation().integer(taken);
-            }
-return true; }
+    private static boolean popWithKey(Call call, int key, MultiPop request) {
+        SortedSetValue set = call.write(key, SortedSetValue.class);
+        if (set == null) {
+            return false;
+        }
+        long count = request.count();
+        Args args = call.args();
+        Replies out = call.out();
+        int taken = (int) Math.min(Math.max(1, count), set.size());
+        out.array(count == 0 ? 3 : 2);
+        out.bulk(args.array(key), args.offset(key), args.length(key));
+        if (count > 0) {
+            out.array(taken);
+        }
+        take(call, key, set, taken, request.high(), count > 0);
+        call.propagation().begin(count == 0 ? 2 : 3);
+        call.propagation().arg(request.high() ? ZPOPMAX : ZPOPMIN);
+        call.propagation().copyArg(key);
+        if (count > 0) {
+            call.propagation().integer(taken);
+        }
+        return true;
+    }
 
     static void bzpopmin(Call call) {
-        new MultiPop(1, call.argc() - 1, false, 0).popOrWait(call, call.argc() - 1, ValueType.ZSET, SortedSetPops::popWithKey);
+        new MultiPop(1, call.argc() - 1, false, 0)
+                .popOrWait(call, call.argc() - 1, ValueType.ZSET, SortedSetPops::popWithKey);
     }
 
     static void bzpopmax(Call call) {
-        new MultiPop(1, call.argc() - 1, true, 0).popOrWait(call, call.argc() - 1, ValueType.ZSET, SortedSetPops::popWithKey);
+        new MultiPop(1, call.argc() - 1, true, 0)
+                .popOrWait(call, call.argc() - 1, ValueType.ZSET, SortedSetPops::popWithKey);
     }
 
     static void zmpop(Call call) {
         MultiPop request = MultiPop.parse(call, 1, "min", "max");
-        if (request != null ) { request.popOrNil(call, SortedSetPops::popWithKey);
+        if (request != null) {
+            request.popOrNil(call, SortedSetPops::popWithKey);
         }
     }
 
@@ -118,5 +123,4 @@ return true; }
             request.popOrWait(call, 1, ValueType.ZSET, SortedSetPops::popWithKey);
         }
     }
-
 }

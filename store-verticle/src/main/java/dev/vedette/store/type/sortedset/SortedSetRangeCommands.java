@@ -1,13 +1,11 @@
 package dev.vedette.store.type.sortedset;
 
-import static dev.vedette.store.type.sortedset.SortedSetCommands.zset;
 import static dev.vedette.commands.KeySpec.DELETE;
 import static dev.vedette.commands.KeySpec.OVERWRITE;
 import static dev.vedette.commands.KeySpec.READ;
 import static dev.vedette.commands.KeySpec.at;
-import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.type.sortedset.SortedSetCommands.zset;
 
-import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
@@ -24,9 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class SortedSetRangeCommands {
 
     public static final List<Command> FAMILY = List.of(
-            zset(
-                            "zrange",
-                            "Reads a range of a sorted set by rank, by score or lexicographically, in either direction.")
+            zset("zrange", "Reads a range of a sorted set by rank, by score or lexicographically, in either direction.")
                     .since("1.2.0")
                     .complexity("O(log(N)+M) for M members returned from a set of N.")
                     .arity(-4)
@@ -91,9 +87,7 @@ final class SortedSetRangeCommands {
                     .flags(CommandFlag.WRITE)
                     .keys(at(1, DELETE))
                     .runs(SortedSetRangeCommands::zremrangebyscore),
-            zset(
-                            "zremrangebylex",
-                            "Removes the sorted set members in a lexicographic range. All scores must be equal.")
+            zset("zremrangebylex", "Removes the sorted set members in a lexicographic range. All scores must be equal.")
                     .since("2.8.9")
                     .complexity("O(log(N)+M) for M members removed from a set of N.")
                     .arity(4)

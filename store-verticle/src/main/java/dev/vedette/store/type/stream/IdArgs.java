@@ -1,9 +1,9 @@
 package dev.vedette.store.type.stream;
 
-import java.nio.charset.StandardCharsets;
 import dev.vedette.commands.Args;
 import dev.vedette.store.command.Call;
 import dev.vedette.syntax.Decimals;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,12 @@ final class IdArgs {
                 at++;
             }
             String text = new String(array, at, to - at, StandardCharsets.ISO_8859_1);
-try { number = Decimals.parseUnsigned(text); return true; } catch (NumberFormatException invalid) { return false; }
+            try {
+                number = Decimals.parseUnsigned(text);
+                return true;
+            } catch (NumberFormatException invalid) {
+                return false;
+            }
         }
     }
 

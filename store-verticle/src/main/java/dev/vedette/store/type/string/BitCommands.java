@@ -1,7 +1,5 @@
 package dev.vedette.store.type.string;
 
-import dev.vedette.commands.AclCategory;
-import static dev.vedette.commands.AclCategory.BITMAP;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
 import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.READONLY;
@@ -14,6 +12,7 @@ import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Entries;
@@ -85,7 +84,9 @@ final class BitCommands {
 
     private BitCommands() {}
 
-private static Command bitmap(String name, String summary) { return command(name, summary).group("bitmap").acl(AclCategory.BITMAP); }
+    private static Command bitmap(String name, String summary) {
+        return command(name, summary).group("bitmap").acl(AclCategory.BITMAP);
+    }
 
     // ------------------------------------------------------------------ arguments and bytes
 

@@ -1,7 +1,5 @@
 package dev.vedette.store.type.string;
 
-import static dev.vedette.store.type.string.StringCommands.string;
-import static dev.vedette.commands.AclCategory.STRING;
 import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.READONLY;
 import static dev.vedette.commands.CommandFlag.WRITE;
@@ -9,7 +7,7 @@ import static dev.vedette.commands.KeySpec.DELETE;
 import static dev.vedette.commands.KeySpec.READ;
 import static dev.vedette.commands.KeySpec.REMOVE;
 import static dev.vedette.commands.KeySpec.at;
-import static dev.vedette.store.command.Command.command;
+import static dev.vedette.store.type.string.StringCommands.string;
 
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Entries;

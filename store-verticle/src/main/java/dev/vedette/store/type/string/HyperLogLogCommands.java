@@ -1,7 +1,5 @@
 package dev.vedette.store.type.string;
 
-import dev.vedette.commands.AclCategory;
-import static dev.vedette.commands.AclCategory.HYPERLOGLOG;
 import static dev.vedette.commands.CommandFlag.ADMIN;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
 import static dev.vedette.commands.CommandFlag.FAST;
@@ -16,6 +14,7 @@ import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.NotifyClass;
@@ -72,7 +71,9 @@ final class HyperLogLogCommands {
 
     private HyperLogLogCommands() {}
 
-private static Command hll(String name, String summary) { return command(name, summary).group("hyperloglog").acl(AclCategory.HYPERLOGLOG); }
+    private static Command hll(String name, String summary) {
+        return command(name, summary).group("hyperloglog").acl(AclCategory.HYPERLOGLOG);
+    }
 
     // ------------------------------------------------------------------ keys and sketches
 

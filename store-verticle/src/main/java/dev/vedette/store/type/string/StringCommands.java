@@ -1,8 +1,5 @@
 package dev.vedette.store.type.string;
 
-import dev.vedette.syntax.ByteText;
-import dev.vedette.commands.AclCategory;
-import static dev.vedette.commands.AclCategory.STRING;
 import static dev.vedette.commands.CommandFlag.DENYOOM;
 import static dev.vedette.commands.CommandFlag.FAST;
 import static dev.vedette.commands.CommandFlag.MOVABLEKEYS;
@@ -21,6 +18,7 @@ import static dev.vedette.commands.KeySpec.at;
 import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeySpec;
@@ -30,9 +28,9 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.state.session.LongDoubles;
 import dev.vedette.store.state.stats.Counter;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -206,8 +204,9 @@ final class StringCommands {
 
     private StringCommands() {}
 
-static Command string(String name, String summary) { return command(name, summary).group("string").acl(AclCategory.STRING); }
-
+    static Command string(String name, String summary) {
+        return command(name, summary).group("string").acl(AclCategory.STRING);
+    }
 
     // ------------------------------------------------------------------ reading
 

@@ -74,7 +74,7 @@ class SetValueTest {
     @Property(tries = 30)
     void aScanMissesNothingThatStays(@ForAll long seed, @ForAll @IntRange(min = 1, max = 50) int count) {
         Random random = new Random(seed);
-        SetValue set = SetValue.hashtable(0);
+        SetValue set = SetValue.hashtable();
         Set<String> staying = new TreeSet<>();
         for (int i = 0; i < 1 + random.nextInt(4000); i++) {
             staying.add("stay" + i);
@@ -110,7 +110,7 @@ class SetValueTest {
 
     @Test
     void aScanOfAQuietSetShowsEachMemberOnce() {
-        SetValue set = SetValue.hashtable(0);
+        SetValue set = SetValue.hashtable();
         for (int i = 0; i < 10_000; i++) {
             add(set, "m" + i, 0);
         }
@@ -163,9 +163,9 @@ class SetValueTest {
     @Test
     void randomIsFairInEveryForm() {
         SetValue ints = new SetValue();
-        SetValue few = SetValue.hashtable(0);
-        SetValue many = SetValue.hashtable(0);
-        SetValue shrunk = SetValue.hashtable(0);
+        SetValue few = SetValue.hashtable();
+        SetValue many = SetValue.hashtable();
+        SetValue shrunk = SetValue.hashtable();
         for (int i = 0; i < 20_000; i++) {
             add(shrunk, "m" + i, 0);
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.keyspace.Database;
+import dev.vedette.keyspace.ElementGroup;
 import dev.vedette.keyspace.KeyHash;
 import dev.vedette.store.type.sortedset.SortedSetValue.Outcome;
 import java.nio.charset.StandardCharsets;
@@ -190,7 +191,9 @@ class SortedSetValueTest {
             assertFalse(set.isWorthPrefetching());
             byte[] member = bytes("member" + i);
             set.put(member, 0, member.length, i, 0, 0, 0);
-            found += set.prefetchElement(KeyHash.of(member, 0, member.length)) == member[member.length - 1] ? 1 : 0;
+            long hash = KeyHash.of(member, 0, member.length);
+            ElementGroup group = Objects.requireNonNull(set.groupToPrefetch(hash));
+            found += group.prefetchElement(group.likelyPosition(hash)) == member[member.length - 1] ? 1 : 0;
         }
         assertTrue(set.isWorthPrefetching());
         // Occasionally another member has the same tag.
