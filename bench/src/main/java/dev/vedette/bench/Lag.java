@@ -1,13 +1,8 @@
 package dev.vedette.bench;
 
-import java.io.BufferedInputStream;
-import java.io.EOFException;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -59,8 +54,8 @@ public final class Lag implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         TimerSlack.sleepExactly();
-        try (Connection master = new Connection(masterPort);
-                Connection replica = new Connection(replicaPort)) {
+        try (RawConnection master = RawConnection.loopback(masterPort, RawConnection.NO_TIMEOUT);
+                RawConnection replica = RawConnection.loopback(replicaPort, RawConnection.NO_TIMEOUT)) {
             long start = System.nanoTime();
             long from = start + (long) (warmupSeconds * 1e9);
             long until = from + (long) (seconds * 1e9);
@@ -68,7 +63,7 @@ public final class Lag implements Callable<Integer> {
             for (long number = 1; due - until < 0; number++, due += (long) (1e9 / rate)) {
                 sleepUntil(due);
                 String text = Long.toString(number);
-                if (!master.ask("SET", KEY, text).equals("OK")) {
+                if (!text(master.call("SET", KEY, text)).equals("OK")) {
                     throw new IOException("the master rejected the write");
                 }
                 long acknowledged = System.nanoTime();
@@ -98,10 +93,10 @@ public final class Lag implements Callable<Integer> {
         }
     }
 
-    private long awaitVisible(Connection replica, String text, long since) throws IOException {
+    private long awaitVisible(RawConnection replica, String text, long since) throws IOException {
         while (true) {
             polls++;
-            boolean there = replica.ask("GET", KEY).equals(text);
+            boolean there = text(replica.call("GET", KEY)).equals(text);
             long now = System.nanoTime();
             if (there) {
                 return now;
@@ -112,54 +107,10 @@ public final class Lag implements Callable<Integer> {
         }
     }
 
-    /** A blocking connection with one request in flight at a time. */
-    private static final class Connection implements AutoCloseable {
-        private final Socket socket;
-        private final InputStream in;
-        private final OutputStream out;
-
-        Connection(int port) throws IOException {
-            socket = new Socket(InetAddress.getLoopbackAddress(), port);
-            socket.setTcpNoDelay(true);
-            in = new BufferedInputStream(socket.getInputStream());
-            out = socket.getOutputStream();
+    private static String text(Frame reply) throws IOException {
+        if (reply.isError()) {
+            throw new IOException("unexpected reply: -" + reply.text());
         }
-
-        /** Sends a command and returns the text of its simple or bulk reply. A nil reply gives an empty string. */
-        String ask(String... words) throws IOException {
-            StringBuilder command = new StringBuilder("*" + words.length + "\r\n");
-            for (String word : words) {
-                command.append('$')
-                        .append(word.length())
-                        .append("\r\n")
-                        .append(word)
-                        .append("\r\n");
-            }
-            out.write(command.toString().getBytes(StandardCharsets.US_ASCII));
-            String head = line();
-            return switch (head.charAt(0)) {
-                case '+' -> head.substring(1);
-                case '$' -> head.equals("$-1") ? "" : line();
-                default -> throw new IOException("unexpected reply: " + head);
-            };
-        }
-
-        private String line() throws IOException {
-            StringBuilder text = new StringBuilder();
-            for (int read = in.read(); read != '\n'; read = in.read()) {
-                if (read < 0) {
-                    throw new EOFException("the server has closed the connection");
-                }
-                if (read != '\r') {
-                    text.append((char) read);
-                }
-            }
-            return text.toString();
-        }
-
-        @Override
-        public void close() throws IOException {
-            socket.close();
-        }
+        return reply.text();
     }
 }

@@ -1,10 +1,8 @@
 package dev.vedette.bench;
 
+import dev.vedette.socket.RawConnection;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -43,8 +41,7 @@ final class LoadConnection {
 
     LoadConnection(int port, Selector selector, ReplyListener answered) throws IOException {
         this.answered = answered;
-        channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        channel = RawConnection.loopback(port, RawConnection.NO_TIMEOUT).channel();
         channel.configureBlocking(false);
         key = channel.register(selector, SelectionKey.OP_READ, this);
     }

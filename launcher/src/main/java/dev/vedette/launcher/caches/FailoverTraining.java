@@ -1,10 +1,9 @@
 package dev.vedette.launcher.caches;
 
+import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Drives failovers between two servers and two sentinels, so that a sentinel's AOT cache covers leading, voting and
@@ -79,8 +78,10 @@ record FailoverTraining(List<Integer> sentinels) {
 
     /** Returns the first value of a field in the reply to a SENTINEL subcommand, or "" if there is none. */
     private static String field(int sentinel, String subcommand, String name) throws IOException {
-        Matcher found = Pattern.compile("\n" + name + "\r\n\\$\\d+\r\n(.*)\r\n")
-                .matcher(String.valueOf(TrainingClient.answer(sentinel, "SENTINEL " + subcommand + " " + MASTER)));
-        return found.find() ? found.group(1) : "";
+        List<Reply> reply =
+                TrainingClient.call(sentinel, "SENTINEL", subcommand, MASTER).elements();
+        List<Reply> fields = !reply.isEmpty() && reply.getFirst() instanceof Reply.Array first ? first.values() : reply;
+        int at = fields.indexOf(Reply.Bulk.of(name));
+        return at < 0 ? "" : String.valueOf(fields.get(at + 1).text());
     }
 }

@@ -1,20 +1,25 @@
 package dev.vedette.launcher.caches;
 
-import dev.vedette.wire.resp.RespEncoder;
-import io.vertx.core.buffer.Buffer;
+import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
+import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.resp.Reply;
+import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Client operations for training runs: waits for local processes and sends them requests. */
 final class TrainingClient {
@@ -23,6 +28,11 @@ final class TrainingClient {
 
     /** The number of keys that {@code DEBUG POPULATE} creates and {@link #work} accesses. */
     static final int WORK_KEYS = 200_000;
+
+    /** Lives as long as the {@code vedette caches} process. */
+    private static final Client CLIENT =
+            new Client(Vertx.vertx(NodeVertx.options(1).setUseDaemonThread(true)), ClientOptions.connectingWithin((int)
+                    TIMEOUT.toMillis()));
 
     private TrainingClient() {}
 
@@ -45,9 +55,7 @@ final class TrainingClient {
 
     /** Waits until the server is a replica with an established link. */
     static void awaitLink(int port) throws IOException, InterruptedException {
-        await(
-                "a replica's link",
-                () -> String.valueOf(answer(port, "INFO replication")).contains("master_link_status:up"));
+        await("a replica's link", () -> info(port, "replication").contains("master_link_status:up"));
     }
 
     static void awaitPage(Process process, int port) throws IOException, InterruptedException {
@@ -73,7 +81,7 @@ final class TrainingClient {
         String server = "";
         while (!server.matches("(?s).*warm_up:(done|failed|off).*") && System.nanoTime() < deadline) {
             TimeUnit.MILLISECONDS.sleep(100);
-            server = String.valueOf(answer(port, "INFO server"));
+            server = info(port, "server");
         }
     }
 
@@ -96,7 +104,7 @@ final class TrainingClient {
      */
     static void send(int port, String... commands) throws IOException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (answer(port, commands) == null) {
+        while (!trySend(port, commands)) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException("timed out waiting for the server to load its data");
             }
@@ -104,29 +112,40 @@ final class TrainingClient {
         }
     }
 
-    /** Sends commands and returns their raw replies, or null if the server replies with LOADING. */
-    static @Nullable String answer(int port, String... commands) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout((int) TIMEOUT.toMillis());
-            OutputStream out = socket.getOutputStream();
-            for (String command : commands) {
-                out.write(RespEncoder.command(command.split(" ")).getBytes());
-            }
-            out.write("*2\r\n$4\r\nPING\r\n$4\r\ndone\r\n".getBytes(StandardCharsets.UTF_8));
-            StringBuilder answer = new StringBuilder();
-            byte[] buffer = new byte[8192];
-            while (answer.indexOf("done") < 0 && answer.indexOf("PONG") < 0) {
-                int length = socket.getInputStream().read(buffer);
-                if (length < 0) {
-                    throw new IOException("connection closed");
-                }
-                answer.append(new String(buffer, 0, length, StandardCharsets.ISO_8859_1));
-                if (answer.indexOf("-LOADING ") >= 0) {
-                    return null;
-                }
-            }
-            return answer.toString();
+    /** Returns false if the server replies with LOADING. */
+    private static boolean trySend(int port, String... commands) throws IOException {
+        List<String> withPing =
+                Stream.concat(Stream.of(commands), Stream.of("PING")).toList();
+        try (BlockingConnection connection = connect(port)) {
+            return pipeline(connection, withPing).stream()
+                    .noneMatch(reply -> reply instanceof Reply.Error(String error) && error.startsWith("LOADING"));
         }
+    }
+
+    static Reply call(int port, String... command) throws IOException {
+        try (BlockingConnection connection = connect(port)) {
+            return connection.call(command);
+        }
+    }
+
+    static String info(int port, String section) throws IOException {
+        return String.valueOf(call(port, "INFO", section).text());
+    }
+
+    private static BlockingConnection connect(int port) throws IOException {
+        return BlockingConnection.open(CLIENT, Endpoint.of("127.0.0.1", port), Login.NONE, TIMEOUT.toMillis());
+    }
+
+    /** Sends commands whose arguments are separated by spaces, and returns their replies. */
+    private static List<Reply> pipeline(BlockingConnection connection, List<String> commands) throws IOException {
+        connection.send(commands.stream()
+                .map(command -> ByteText.bytes(List.of(ByteText.encode(command).split(" "))))
+                .toList());
+        List<Reply> replies = new ArrayList<>();
+        while (replies.size() < commands.size()) {
+            replies.add(connection.reply());
+        }
+        return replies;
     }
 
     static int freePort() throws IOException {
@@ -140,9 +159,7 @@ final class TrainingClient {
         Random random = new Random(batches);
         work(port, batches, () -> {
             String key = "key:" + random.nextInt(WORK_KEYS);
-            return random.nextBoolean()
-                    ? RespEncoder.command("GET", key)
-                    : RespEncoder.command("SET", key, value(random.nextInt(4)));
+            return random.nextBoolean() ? "GET " + key : "SET " + key + " " + value(random.nextInt(4));
         });
     }
 
@@ -154,37 +171,25 @@ final class TrainingClient {
             String element = "element:" + random.nextInt(WORK_KEYS / 4);
             String value = "v".repeat(random.nextInt(8) == 0 ? 300 : 10);
             return switch (random.nextInt(12)) {
-                case 0, 1 -> RespEncoder.command("SADD", "set:" + size, element);
-                case 2 -> RespEncoder.command("SISMEMBER", "set:" + size, element);
-                case 3, 4 -> RespEncoder.command("HSET", "hash:" + size, element, value);
-                case 5 -> RespEncoder.command("HGET", "hash:" + size, element);
-                case 6, 7 -> RespEncoder.command("ZADD", "sorted:" + size, "" + random.nextInt(100), element);
-                case 8, 9 -> RespEncoder.command("LPUSH", "list:" + size, value);
-                case 10 -> RespEncoder.command("RPOP", "list:" + size);
-                default -> RespEncoder.command("INCR", element);
+                case 0, 1 -> "SADD set:" + size + " " + element;
+                case 2 -> "SISMEMBER set:" + size + " " + element;
+                case 3, 4 -> "HSET hash:" + size + " " + element + " " + value;
+                case 5 -> "HGET hash:" + size + " " + element;
+                case 6, 7 -> "ZADD sorted:" + size + " " + random.nextInt(100) + " " + element;
+                case 8, 9 -> "LPUSH list:" + size + " " + value;
+                case 10 -> "RPOP list:" + size;
+                default -> "INCR " + element;
             };
         });
     }
 
-    private static void work(int port, int batches, Supplier<Buffer> commands) throws IOException {
-        byte[] answers = new byte[1 << 16];
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout((int) TIMEOUT.toMillis());
+    private static void work(int port, int batches, Supplier<String> commands) throws IOException {
+        try (BlockingConnection connection = connect(port)) {
             for (int i = 0; i < batches; i++) {
-                Buffer batch = Buffer.buffer();
-                for (int command = 0; command < 15; command++) {
-                    batch.appendBuffer(commands.get());
-                }
-                batch.appendBuffer(RespEncoder.command("PING"));
-                socket.getOutputStream().write(batch.getBytes());
-                for (String end = ""; !end.endsWith("+PONG\r\n"); ) {
-                    int got = socket.getInputStream().read(answers);
-                    if (got < 0) {
-                        throw new IOException("the server closed the connection");
-                    }
-                    String more = new String(answers, 0, got, StandardCharsets.US_ASCII);
-                    end = more.length() < 7 ? end + more : more;
-                }
+                pipeline(
+                        connection,
+                        Stream.concat(Stream.generate(commands).limit(15), Stream.of("PING"))
+                                .toList());
             }
         }
     }

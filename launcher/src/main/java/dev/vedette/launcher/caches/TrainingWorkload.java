@@ -140,8 +140,7 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
         TrainingClient.awaitLink(replicaPort);
         TrainingClient.await(
                 "an online replica",
-                () -> String.valueOf(TrainingClient.answer(masterPort, "INFO replication"))
-                        .contains("state=online"));
+                () -> TrainingClient.info(masterPort, "replication").contains("state=online"));
         TrainingClient.send(masterPort, "SET c 3", "FAILOVER TO 127.0.0.1 " + replicaPort + " TIMEOUT 60000");
         TrainingClient.awaitLink(masterPort);
         TrainingClient.send(masterPort, "CONFIG REWRITE");

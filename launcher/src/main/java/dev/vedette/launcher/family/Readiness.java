@@ -2,11 +2,11 @@ package dev.vedette.launcher.family;
 
 import dev.vedette.info.InfoFields;
 import dev.vedette.launcher.family.FamilyPlan.Node;
-import dev.vedette.launcher.node.LoopbackClient;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
-import dev.vedette.wire.resp.Reply;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 /** Checks the readiness of a plan's nodes. Every method sends new queries and blocks for the replies. */
 final class Readiness {
 
-    private static final int RESP_MILLIS = 2000;
+    private static final Duration RESP_TIMEOUT = Duration.ofSeconds(2);
     private static final int CONNECT_MILLIS = 1000;
     private static final int READ_MILLIS = 2000;
     private static final int LOG_TAIL_BYTES = 16 * 1024;
@@ -99,7 +100,7 @@ final class Readiness {
     boolean clusterIsUp() {
         return allServersReport("cluster_state", "ok")
                 && ask(plan.servers().getFirst(), "CONTROL MAP")
-                        .map(Reply::text)
+                        .map(Frame::text)
                         .filter(json -> MapJson.read(json, ClusterMap.class).hasAllVoters())
                         .isPresent();
     }
@@ -112,7 +113,7 @@ final class Readiness {
     }
 
     private static Optional<InfoFields> info(Node node, String section) {
-        return ask(node, "INFO " + section).map(Reply::text).map(InfoFields::parse);
+        return ask(node, "INFO " + section).map(Frame::text).map(InfoFields::parse);
     }
 
     /** Returns the master according to the first sentinel that replies. */
@@ -122,7 +123,7 @@ final class Readiness {
                         ask(sentinel, "SENTINEL GET-MASTER-ADDR-BY-NAME " + FamilyPlan.MASTER_NAME).stream())
                 .findFirst()
                 .flatMap(address -> plan.servers().stream()
-                        .filter(server -> address.elements().contains(word(server.port())))
+                        .filter(server -> address.textAt(1).equals(Integer.toString(server.port())))
                         .findFirst());
     }
 
@@ -130,28 +131,25 @@ final class Readiness {
     boolean sentinelsAgree() {
         return plan.sentinelNodes().stream()
                 .allMatch(node -> ask(node, "SENTINEL MASTER " + FamilyPlan.MASTER_NAME)
-                        .filter(master -> has(master, "num-other-sentinels", word(plan.sentinels() - 1))
-                                && has(master, "num-slaves", word(plan.replicas()))
-                                && has(master, "flags", Reply.Bulk.of("master")))
+                        .filter(master ->
+                                field(master, "num-other-sentinels").equals(Integer.toString(plan.sentinels() - 1))
+                                        && field(master, "num-slaves").equals(Integer.toString(plan.replicas()))
+                                        && field(master, "flags").equals("master"))
                         .isPresent());
     }
 
     /** Sends a command and returns the reply, or empty on a connection failure or an error reply. */
-    private static Optional<Reply> ask(Node node, String command) {
-        try (LoopbackClient client = new LoopbackClient(node.port(), RESP_MILLIS)) {
-            return Optional.of(client.ask(command)).filter(reply -> !reply.isError());
+    private static Optional<Frame> ask(Node node, String command) {
+        try (RawConnection client = RawConnection.loopback(node.port(), RESP_TIMEOUT)) {
+            return Optional.of(client.call(command.split(" "))).filter(reply -> !reply.isError() && !reply.isNil());
         } catch (IOException notYet) {
             return Optional.empty();
         }
     }
 
-    private static boolean has(Reply fields, String name, Reply value) {
-        int at = fields.elements().indexOf(Reply.Bulk.of(name));
-        return at >= 0 && fields.elements().get(at + 1).equals(value);
-    }
-
-    private static Reply word(int number) {
-        return Reply.Bulk.of(Integer.toString(number));
+    private static String field(Frame fields, String name) {
+        int at = fields.elements().stream().map(Frame::text).toList().indexOf(name);
+        return at < 0 ? "" : fields.textAt(at + 1);
     }
 
     /** Returns true if the console gets status directly from every node, not just through other nodes' reports. */

@@ -1,11 +1,11 @@
 package dev.vedette.launcher.node;
 
 import dev.vedette.file.Resources;
-import dev.vedette.syntax.ByteText;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.Words;
-import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -70,7 +70,7 @@ final class EveryCommand {
 
     private final int port;
     private final int otherPort;
-    private final int timeoutMillis;
+    private final Duration timeout;
     private final String password;
     private String payload = "";
 
@@ -80,10 +80,10 @@ final class EveryCommand {
      * @param otherPort the port of a second server
      * @param password the password of both servers
      */
-    EveryCommand(int port, int otherPort, int timeoutMillis, String password) {
+    EveryCommand(int port, int otherPort, Duration timeout, String password) {
         this.port = port;
         this.otherPort = otherPort;
-        this.timeoutMillis = timeoutMillis;
+        this.timeout = timeout;
         this.password = password;
     }
 
@@ -101,8 +101,8 @@ final class EveryCommand {
      * @throws IOException on an I/O error or an unexpected error reply
      */
     void play(String row) throws IOException, InterruptedException {
-        List<LoopbackClient> clients = new ArrayList<>();
-        try (LoopbackClient control = connect()) {
+        List<RawConnection> clients = new ArrayList<>();
+        try (RawConnection control = connect()) {
             try {
                 clients.add(connect());
                 for (String text : row.split(" ; ", -1)) {
@@ -116,23 +116,23 @@ final class EveryCommand {
                     }
                 }
             } finally {
-                for (LoopbackClient client : clients) {
+                for (RawConnection client : clients) {
                     client.close();
                 }
             }
-            control.ask("FLUSHALL");
+            control.call("FLUSHALL");
             if (row.contains("FUNCTION")) {
-                control.ask("FUNCTION FLUSH");
+                control.call("FUNCTION", "FLUSH");
             }
             awaitInfo(control, "persistence", "rdb_bgsave_in_progress:1", false);
         }
     }
 
     /** Waits until an INFO section contains the text or, if {@code present} is false, no longer contains it. */
-    private void awaitInfo(LoopbackClient client, String section, String text, boolean present)
+    private void awaitInfo(RawConnection client, String section, String text, boolean present)
             throws IOException, InterruptedException {
-        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        while (String.valueOf(client.ask("INFO " + section).text()).contains(text) != present) {
+        long until = System.nanoTime() + timeout.toNanos();
+        while (client.call("INFO", section).text().contains(text) != present) {
             if (System.nanoTime() - until > 0) {
                 throw new IOException("INFO " + section + (present ? " never contained " : " still contains ") + text);
             }
@@ -140,23 +140,22 @@ final class EveryCommand {
         }
     }
 
-    private void ask(LoopbackClient client, Line line) throws IOException, InterruptedException {
+    private void ask(RawConnection client, Line line) throws IOException, InterruptedException {
         int commands = line.is(Prefix.EACH) ? SIZE : 1;
         for (int i = 0; i < commands; i++) {
             List<String> words = expanded(line.words, i);
-            client.send(
-                    RespEncoder.commandBytes(words.stream().map(ByteText::bytes).toArray(byte[][]::new)));
+            client.send(words);
             if (line.is(Prefix.WAITS) || line.is(Prefix.ENDS)) {
                 TimeUnit.MILLISECONDS.sleep(READ_MILLIS);
                 continue;
             }
             for (int replyCount = replyCount(words); replyCount > 0; replyCount--) {
-                Reply reply = client.answer();
+                Frame reply = client.reply();
                 if (reply.isError() && !line.is(Prefix.REFUSED)) {
-                    throw new IOException(words + " failed with " + reply);
+                    throw new IOException(words + " failed with " + reply.text());
                 }
-                if (reply instanceof Reply.Bulk(byte[] bytes) && line.is(Prefix.PAYLOAD)) {
-                    payload = ByteText.of(bytes);
+                if (reply.type() == '$' && line.is(Prefix.PAYLOAD)) {
+                    payload = reply.text();
                 }
             }
         }
@@ -202,9 +201,9 @@ final class EveryCommand {
                 .replace("{password}", password);
     }
 
-    private LoopbackClient connect() throws IOException {
-        LoopbackClient client = new LoopbackClient(port, timeoutMillis);
-        client.ask("AUTH " + password);
+    private RawConnection connect() throws IOException {
+        RawConnection client = RawConnection.loopback(port, timeout);
+        client.login(null, password);
         return client;
     }
 }

@@ -1,11 +1,12 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.wire.resp.RespEncoder;
+import dev.vedette.socket.RawConnection;
+import dev.vedette.syntax.Words;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -63,14 +64,14 @@ final class RareRequests {
             "HELLO 2");
 
     private final int port;
-    private final int timeoutMillis;
+    private final Duration timeout;
     private final String password;
     private int errors;
 
     /** Creates a runner for the server at a loopback port. */
-    RareRequests(int port, int timeoutMillis, String password) {
+    RareRequests(int port, Duration timeout, String password) {
         this.port = port;
-        this.timeoutMillis = timeoutMillis;
+        this.timeout = timeout;
         this.password = password;
     }
 
@@ -79,8 +80,8 @@ final class RareRequests {
      */
     int play() throws IOException, InterruptedException {
         errors = 0;
-        try (LoopbackClient client = connect()) {
-            client.send(bytes("PING\r\n"));
+        try (RawConnection client = connect()) {
+            client.write("PING\r\n");
             count(client);
             for (String command : COMMANDS) {
                 ask(client, command);
@@ -88,43 +89,41 @@ final class RareRequests {
             sendSplitCommand(client);
             sendLongPipeline(client);
             blockAndSubscribe(client);
-            client.send(bytes("*1\r\n$-4\r\n"));
+            client.write("*1\r\n$-4\r\n");
             count(client);
         }
         return errors;
     }
 
-    private void ask(LoopbackClient client, String command) throws IOException {
-        client.send(List.of(command));
+    private void ask(RawConnection client, String command) throws IOException {
+        client.send(Objects.requireNonNull(Words.split(command)));
         count(client);
     }
 
     /** Reads the next reply and counts it if it is an error. */
-    private void count(LoopbackClient client) throws IOException {
-        if (client.answer().isError()) {
+    private void count(RawConnection client) throws IOException {
+        if (client.reply().isError()) {
             errors++;
         }
     }
 
-    private void sendSplitCommand(LoopbackClient client) throws IOException, InterruptedException {
-        byte[] command = RespEncoder.command("SET", "number", "12").getBytes();
-        int half = command.length / 2;
-        client.send(Arrays.copyOf(command, half));
+    private void sendSplitCommand(RawConnection client) throws IOException, InterruptedException {
+        client.write("*3\r\n$3\r\nSET\r\n$6\r");
         TimeUnit.MILLISECONDS.sleep(READ_MILLIS);
-        client.send(Arrays.copyOfRange(command, half, command.length));
+        client.write("\nnumber\r\n$2\r\n12\r\n");
         count(client);
     }
 
-    private void sendLongPipeline(LoopbackClient client) throws IOException {
-        client.send(Collections.nCopies(LONG_PIPELINE, "SET number " + "v".repeat(100)));
+    private void sendLongPipeline(RawConnection client) throws IOException {
+        client.sendAll(Collections.nCopies(LONG_PIPELINE, List.of("SET", "number", "v".repeat(100))));
         for (int i = 0; i < LONG_PIPELINE; i++) {
             count(client);
         }
     }
 
-    private void blockAndSubscribe(LoopbackClient other) throws IOException, InterruptedException {
-        try (LoopbackClient client = connect()) {
-            client.send(List.of("BLPOP queue 1"));
+    private void blockAndSubscribe(RawConnection other) throws IOException, InterruptedException {
+        try (RawConnection client = connect()) {
+            client.send(List.of("BLPOP", "queue", "1"));
             TimeUnit.MILLISECONDS.sleep(READ_MILLIS);
             ask(other, "RPUSH queue a");
             count(client);
@@ -134,13 +133,9 @@ final class RareRequests {
         }
     }
 
-    private LoopbackClient connect() throws IOException {
-        LoopbackClient client = new LoopbackClient(port, timeoutMillis);
-        client.ask("AUTH " + password);
+    private RawConnection connect() throws IOException {
+        RawConnection client = RawConnection.loopback(port, timeout);
+        client.login(null, password);
         return client;
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -2,9 +2,11 @@ package dev.vedette.launcher.node;
 
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.machine.ProcessLimits;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
-import dev.vedette.wire.resp.Reply;
+import dev.vedette.syntax.Words;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +87,7 @@ final class WarmUp {
     private static final int POOL_ROUNDS = 30;
     private static final int SCRIPT_PIPELINES = 24;
     private static final long TIMEOUT_SECONDS = 20;
-    private static final int TIMEOUT_MILLIS = (int) TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS);
+    private static final Duration TIMEOUT = Duration.ofSeconds(TIMEOUT_SECONDS);
     private static final long POLL_MILLIS = 5;
     /** After each step, sleep for this multiple of the step's duration. */
     private static final int SLEEP_FACTOR = TRAINING ? 0 : 2;
@@ -167,6 +170,12 @@ final class WarmUp {
             WarmUp warmUp = new WarmUp(directory.path(), cpu, aof);
             try {
                 warmUp.play();
+            } catch (IOException failure) {
+                // An interrupt fails socket I/O and stays pending, which would also abort the cleanup.
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                throw failure;
             } finally {
                 warmUp.end();
             }
@@ -209,10 +218,10 @@ final class WarmUp {
         int masterPort = start("master", aof != Aof.NONE);
         int replicaPort = start("replica", false);
         int otherPort = start("other", false);
-        EveryCommand commands = new EveryCommand(otherPort, masterPort, TIMEOUT_MILLIS, password);
+        EveryCommand commands = new EveryCommand(otherPort, masterPort, TIMEOUT, password);
         List<String> rows = EveryCommand.rows();
-        RareRequests ofMaster = new RareRequests(masterPort, TIMEOUT_MILLIS, password);
-        RareRequests ofReplica = new RareRequests(replicaPort, TIMEOUT_MILLIS, password);
+        RareRequests ofMaster = new RareRequests(masterPort, TIMEOUT, password);
+        RareRequests ofReplica = new RareRequests(replicaPort, TIMEOUT, password);
         try (ClientPool master = new ClientPool(masterPort);
                 ClientPool replica = new ClientPool(replicaPort)) {
             for (int i = 0; i < KEYS; i++) {
@@ -270,7 +279,7 @@ final class WarmUp {
     private static void follow(ClientPool replica, int masterPort) throws IOException, InterruptedException {
         replica.ask("REPLICAOF 127.0.0.1 " + masterPort);
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!String.valueOf(replica.ask("INFO replication").text()).contains("master_link_status:up")) {
+        while (!replica.ask("INFO replication").text().contains("master_link_status:up")) {
             if (System.nanoTime() - until > 0) {
                 throw new IOException("timed out waiting for the replica to sync");
             }
@@ -301,8 +310,8 @@ final class WarmUp {
     }
 
     private static void runScripts(ClientPool master) throws IOException {
-        List<String> calls = ScriptRequests.pipeline(
-                String.valueOf(master.ask(ScriptRequests.LOAD).text()));
+        List<String> calls =
+                ScriptRequests.pipeline(master.ask(ScriptRequests.LOAD).text());
         for (int i = 0; i < SCRIPT_PIPELINES; i++) {
             master.ask(calls);
         }
@@ -353,37 +362,42 @@ final class WarmUp {
 
     /** A pool of clients for one server. Single commands use the first client. Any error reply throws. */
     private final class ClientPool implements AutoCloseable {
-        private final List<LoopbackClient> clients = new ArrayList<>();
+        private final List<RawConnection> clients = new ArrayList<>();
 
         ClientPool(int port) throws IOException {
             for (int i = 0; i < POOL_SIZE; i++) {
-                clients.add(new LoopbackClient(port, TIMEOUT_MILLIS));
+                clients.add(RawConnection.loopback(port, TIMEOUT));
             }
             askAll(() -> "AUTH " + password);
         }
 
-        Reply ask(String command) throws IOException {
-            return requireSuccess(clients.getFirst().ask(command));
+        Frame ask(String command) throws IOException {
+            clients.getFirst().send(arguments(command));
+            return requireSuccess(clients.getFirst().reply());
         }
 
         void ask(List<String> commands) throws IOException {
-            LoopbackClient client = clients.getFirst();
-            client.send(commands);
+            RawConnection client = clients.getFirst();
+            client.sendAll(commands.stream().map(ClientPool::arguments).toList());
             for (int i = 0; i < commands.size(); i++) {
-                requireSuccess(client.answer());
+                requireSuccess(client.reply());
             }
         }
 
         void askAll(Supplier<String> command) throws IOException {
-            for (LoopbackClient client : clients) {
-                client.send(List.of(command.get()));
+            for (RawConnection client : clients) {
+                client.send(arguments(command.get()));
             }
-            for (LoopbackClient client : clients) {
-                requireSuccess(client.answer());
+            for (RawConnection client : clients) {
+                requireSuccess(client.reply());
             }
         }
 
-        private static Reply requireSuccess(Reply reply) throws IOException {
+        private static List<String> arguments(String command) {
+            return Objects.requireNonNull(Words.split(command), "unbalanced quotes");
+        }
+
+        private static Frame requireSuccess(Frame reply) throws IOException {
             if (reply.isError()) {
                 throw new IOException(reply.text());
             }
@@ -391,10 +405,8 @@ final class WarmUp {
         }
 
         @Override
-        public void close() throws IOException {
-            for (LoopbackClient client : clients) {
-                client.close();
-            }
+        public void close() {
+            clients.forEach(RawConnection::close);
         }
     }
 }

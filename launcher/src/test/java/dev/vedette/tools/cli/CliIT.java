@@ -1,6 +1,7 @@
 package dev.vedette.tools.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import dev.vedette.testkit.TestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -193,6 +195,18 @@ class CliIT {
         String prompt = "127.0.0.1:" + port + "[2]> ";
         for (String text : List.of("Invalid argument(s)", prompt + "(error) ERR value is not", "> \"kept\"")) {
             assertTrue(screen.contains(text), screen);
+        }
+    }
+
+    @Test
+    void noticesThatTheServerHasClosedAnIdleConnection() throws IOException {
+        int port = servers.start(Maker.REDIS).port();
+        try (CliConnection idle =
+                new CliConnection(ServerAddress.tcp("127.0.0.1", port), null, Duration.ofSeconds(30))) {
+            String id = idle.call(List.of("CLIENT", "ID")).text();
+            assertTrue(idle.isOpen());
+            TestClient.text(port, "CLIENT", "KILL", "ID", id);
+            Eventually.holds("the connection has ended", () -> assertFalse(idle.isOpen()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.socket.RawConnection;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ public final class BackupCommand extends Tool {
         }
         try (Staging staging = Staging.in(DurableFiles.parent(file), "backup");
                 Connector connector = new Connector(connection);
-                ServerConnection server = connector.open()) {
+                RawConnection server = connector.openForSync()) {
             Path partial = staging.file("partial");
             long keys = SnapshotDownload.to(partial, server, false).keys();
             DurableFiles.requireReplaceable(file, force);

@@ -1,13 +1,12 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.host.KeyState;
 import dev.vedette.tools.host.ServerEngine;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,13 +23,13 @@ final class ComparedServer {
     /** A key whose memory usage exceeds this is read in pages. It also limits the values in one pipeline. */
     private static final long LARGE_BYTES = 1 << 20;
 
-    private final ServerConnection connection;
+    private final BlockingConnection connection;
     private final Map<String, Boolean> knownCommands = new HashMap<>();
     private final ServerEngine.PayloadHasher payloads = ServerEngine.get().newPayloadHasher();
     private boolean clustered;
     private int database;
 
-    private ComparedServer(ServerConnection connection) {
+    private ComparedServer(BlockingConnection connection) {
         this.connection = connection;
     }
 
@@ -40,9 +39,7 @@ final class ComparedServer {
         parsed.validate();
         ComparedServer server;
         try {
-            server = new ComparedServer(connector.open(
-                    Objects.requireNonNull(parsed.host),
-                    Objects.requireNonNullElse(parsed.port, Connector.DEFAULT_PORT)));
+            server = new ComparedServer(connector.open(parsed.endpoint()));
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect", failure);
         }
@@ -214,10 +211,10 @@ final class ComparedServer {
     /** Sends the command once for each key, which becomes its last argument. */
     private void send(List<String> keys, String... start) {
         byte[][] command = Arrays.copyOf(bytes(start), start.length + 1);
-        Buffer pipeline = Buffer.buffer();
+        List<byte[][]> pipeline = new ArrayList<>();
         for (String key : keys) {
             command[start.length] = ByteText.bytes(key);
-            pipeline.appendBytes(RespEncoder.commandBytes(command));
+            pipeline.add(command.clone());
         }
         connection.send(pipeline);
     }
@@ -229,7 +226,7 @@ final class ComparedServer {
 
     /** Runs a command whose reply may be an error. */
     Reply attempt(String... command) throws ToolException {
-        connection.send(RespEncoder.command(bytes(command)));
+        connection.send(List.<byte[][]>of(bytes(command)));
         return reply();
     }
 

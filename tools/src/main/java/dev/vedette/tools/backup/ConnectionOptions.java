@@ -3,9 +3,11 @@ package dev.vedette.tools.backup;
 import static dev.vedette.tools.backup.CredentialOptions.require;
 import static dev.vedette.tools.backup.CredentialOptions.secret;
 
-import dev.vedette.tools.backup.CredentialOptions.Login;
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -83,6 +85,15 @@ final class ConnectionOptions {
     }
 
     Login sentinelLogin() throws ToolException {
-        return new Login(sentinelUser, secret(sentinelPassword, sentinelPasswordFile));
+        return Login.ofText(sentinelUser, secret(sentinelPassword, sentinelPasswordFile));
+    }
+
+    /** Returns the server that the options select without a sentinel. */
+    Endpoint endpoint() {
+        return socket != null
+                ? new Endpoint.Unix(socket)
+                : Endpoint.of(
+                        Objects.requireNonNullElse(host, "127.0.0.1"),
+                        Objects.requireNonNullElse(port, Connector.DEFAULT_PORT));
     }
 }

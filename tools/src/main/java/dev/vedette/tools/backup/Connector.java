@@ -1,27 +1,27 @@
 package dev.vedette.tools.backup;
 
-import dev.vedette.net.HostNames;
-import dev.vedette.tools.backup.CredentialOptions.Login;
+import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
+import dev.vedette.client.ReplyLimits;
+import dev.vedette.client.SentinelLookup;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.host.ToolProcess;
 import dev.vedette.wire.resp.Reply;
+import dev.vedette.wire.tls.BlockingTls;
 import dev.vedette.wire.tls.Encryption;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +35,19 @@ public final class Connector implements AutoCloseable {
     public static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+)(?::(\\d{1,5}))?");
 
     private static final int CONNECT_MILLIS = 10_000;
+    private static final ReplyLimits LIMITS = new ReplyLimits(ReplyLimits.DEFAULT.bulkBytes(), 4_000_000);
     /** A sentinel replies at once, so an unresponsive one is skipped sooner than the timeout allows. */
-    private static final int SENTINEL_SECONDS_MAX = 10;
+    private static final int SENTINEL_MILLIS_MAX = 10_000;
 
     private final ConnectionOptions options;
     private final @Nullable Encryption encryption;
-    private final Vertx vertx;
-    private final Context context;
-    private final NetClient client;
+    private final Set<RawConnection> streams = ConcurrentHashMap.newKeySet();
 
-    /** Creates a connector for {@link #open(String, int)}. It leaves the process's log as it is. */
+    // Created on first use, because a backup needs neither.
+    private @Nullable Vertx vertx;
+    private @Nullable Client client;
+
+    /** Creates a connector for {@link #open(Endpoint)}. It leaves the process's log as it is. */
     public Connector(CredentialOptions access) throws ToolException {
         this(ConnectionOptions.of("127.0.0.1", access), false);
     }
@@ -59,9 +62,6 @@ public final class Connector implements AutoCloseable {
         }
         this.options = options;
         this.encryption = options.access.encryption();
-        this.vertx = Vertx.vertx(ToolProcess.get().vertxOptions());
-        this.context = vertx.getOrCreateContext();
-        this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
     }
 
     /** Installs a process log that drops the libraries' informational lines, and returns it. */
@@ -70,32 +70,69 @@ public final class Connector implements AutoCloseable {
     }
 
     /** Connects and authenticates. The exception's message starts with the address. Thread-safe. */
-    public ServerConnection open(String host, int port) throws IOException, ToolException {
-        return open(host, port, options.access.serverLogin(), options.access.timeoutSeconds);
+    public BlockingConnection open(Endpoint server) throws IOException, ToolException {
+        return BlockingConnection.open(client(), server, options.access.serverLogin(), timeoutMillis());
+    }
+
+    /** Like {@link #open(Endpoint)}, for PSYNC and SYNC, whose transfer and stream are not replies. */
+    public RawConnection openForSync(Endpoint server) throws IOException, ToolException {
+        Login login = options.access.serverLogin();
+        try {
+            RawConnection stream = connectRaw(server);
+            streams.removeIf(earlier -> !earlier.channel().isOpen());
+            streams.add(stream);
+            stream.setTimeout(Duration.ofMillis(timeoutMillis()));
+            stream.limitReplies(LIMITS.lineBytes());
+            stream.login(login.user(), login.password());
+            return stream;
+        } catch (IOException failure) {
+            throw new IOException(server + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    private RawConnection connectRaw(Endpoint server) throws IOException {
+        Duration timeout = Duration.ofMillis(Math.min(timeoutMillis(), CONNECT_MILLIS));
+        RawConnection.Tls tls = encryption == null ? null : BlockingTls.of(encryption)::handshake;
+        try {
+            return switch (server) {
+                case Endpoint.Unix unix -> RawConnection.unix(unix.path(), timeout);
+                case Endpoint.Tcp tcp -> RawConnection.open(tcp.host(), tcp.port(), tls, timeout);
+            };
+        } catch (SocketTimeoutException late) {
+            throw new IOException("timed out", late);
+        }
     }
 
     /** Returns a future that completes after the delay. */
     public Future<Void> timer(long delayMillis) {
-        return vertx.timer(delayMillis);
+        return vertx().timer(delayMillis);
     }
 
-    ServerConnection open() throws ToolException {
-        Login login = options.access.serverLogin();
-        String masterName = options.masterName;
-        if (masterName != null) {
-            return querySentinels(masterName, sentinel -> openReportedMaster(sentinel, masterName, login));
+    /** Connects to the selected server, or to the master that the sentinels report. */
+    public BlockingConnection open() throws ToolException {
+        String name = options.masterName;
+        if (name != null) {
+            Login login = options.access.serverLogin();
+            return querySentinels(
+                    name, sentinel -> SentinelLookup.openMaster(client(), sentinel, name, login, timeoutMillis()));
         }
-        Path socket = options.socket;
         try {
-            if (socket != null) {
-                SocketAddress address = SocketAddress.domainSocketAddress(socket.toString());
-                return open(socket.toString(), () -> client.connect(address), login, options.access.timeoutSeconds);
+            return open(options.endpoint());
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot connect", failure);
+        }
+    }
+
+    /** Like {@link #open()}, for PSYNC and SYNC. */
+    RawConnection openForSync() throws ToolException {
+        Endpoint server = options.endpoint();
+        if (options.masterName != null) {
+            try (BlockingConnection master = open()) {
+                server = master.endpoint();
             }
-            return open(
-                    Objects.requireNonNullElse(options.host, "127.0.0.1"),
-                    Objects.requireNonNullElse(options.port, DEFAULT_PORT),
-                    login,
-                    options.access.timeoutSeconds);
+        }
+        try {
+            return openForSync(server);
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect", failure);
         }
@@ -104,16 +141,12 @@ public final class Connector implements AutoCloseable {
     /** Returns the fields of each replica that a sentinel knows, or nothing if the master is not selected through sentinels. */
     public List<Reply> monitoredReplicas() throws ToolException {
         String name = options.masterName;
-        return name == null
-                ? List.of()
-                : querySentinels(
-                        name,
-                        sentinel -> call(sentinel, "SENTINEL", "REPLICAS", name).elements());
+        return name == null ? List.of() : querySentinels(name, sentinel -> replicas(sentinel, name));
     }
 
     @FunctionalInterface
     private interface SentinelQuery<T> {
-        T run(ServerConnection sentinel) throws IOException;
+        T run(BlockingConnection sentinel) throws IOException;
     }
 
     /** Returns the result from the first sentinel on which the query succeeds. */
@@ -125,11 +158,13 @@ public final class Connector implements AutoCloseable {
             if (!address.matches()) {
                 throw ToolException.usage("invalid sentinel address '" + sentinel + "': use HOST:PORT or [IPv6]:PORT");
             }
-            try (ServerConnection connection = open(
-                    address.group(1).replaceAll("[\\[\\]]", ""),
-                    address.group(2) == null ? DEFAULT_SENTINEL_PORT : Integer.parseInt(address.group(2)),
+            try (BlockingConnection connection = BlockingConnection.open(
+                    client(),
+                    Endpoint.of(
+                            address.group(1).replaceAll("[\\[\\]]", ""),
+                            address.group(2) == null ? DEFAULT_SENTINEL_PORT : Integer.parseInt(address.group(2))),
                     sentinelLogin,
-                    Math.min(options.access.timeoutSeconds, SENTINEL_SECONDS_MAX))) {
+                    Math.min(timeoutMillis(), SENTINEL_MILLIS_MAX))) {
                 return query.run(connection);
             } catch (IOException failure) {
                 failures.add(failure.getMessage());
@@ -138,73 +173,42 @@ public final class Connector implements AutoCloseable {
         throw ToolException.failed("cannot find the master '" + name + "': " + String.join("; ", failures));
     }
 
-    private ServerConnection openReportedMaster(ServerConnection sentinel, String name, Login login)
-            throws IOException {
-        Reply reply = call(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", name);
-        if (!(reply instanceof Reply.Array(List<Reply> address))
-                || address.size() != 2
-                || !String.valueOf(address.get(1).text()).matches("\\d{1,5}")) {
-            throw new IOException(sentinel.address() + ": "
-                    + (reply instanceof Reply.Error error ? error.value() : "no master of that name is monitored"));
-        }
-        ServerConnection master = open(
-                String.valueOf(address.get(0).text()),
-                Integer.parseInt(String.valueOf(address.get(1).text())),
-                login,
-                options.access.timeoutSeconds);
-        // A sentinel's view can be outdated. An ACL user without ROLE gets an error here, which is ignored.
-        if (call(master, "ROLE") instanceof Reply.Array(List<Reply> role)
-                && !role.isEmpty()
-                && !"master".equals(role.getFirst().text())) {
-            master.close();
-            throw new IOException(sentinel.address() + ": it reports " + master.address() + ", which is not a master");
-        }
-        return master;
-    }
-
-    private ServerConnection open(String host, int port, Login login, int timeoutSeconds) throws IOException {
-        Supplier<Future<NetSocket>> connect = () ->
-                HostNames.connect(client, host, port).compose(opened -> Encryption.secure(encryption, opened, host));
-        return open((host.contains(":") ? "[" + host + "]" : host) + ":" + port, connect, login, timeoutSeconds);
-    }
-
-    private ServerConnection open(String address, Supplier<Future<NetSocket>> connect, Login login, int timeoutSeconds)
-            throws IOException {
-        CompletableFuture<ServerConnection> opened = new CompletableFuture<>();
-        context.runOnContext(start -> Future.succeededFuture()
-                .compose(ready -> connect.get())
-                .map(socket -> ServerConnection.over(socket, address, timeoutSeconds))
-                .onComplete(opened::complete, opened::completeExceptionally));
-        ServerConnection connection;
+    private static List<Reply> replicas(BlockingConnection sentinel, String name) throws IOException {
         try {
-            connection = opened.orTimeout(timeoutSeconds, TimeUnit.SECONDS).join();
-        } catch (CompletionException failure) {
-            String reason = failure.getCause() instanceof TimeoutException ? "timed out" : Encryption.reason(failure);
-            throw new IOException(address + ": " + reason, failure);
-        }
-        if (login.user() != null || login.password() != null) {
-            String password = Objects.requireNonNullElse(login.password(), "");
-            Reply reply = login.user() == null
-                    ? call(connection, "AUTH", password)
-                    : call(connection, "AUTH", login.user(), password);
-            if (reply instanceof Reply.Error error) {
-                connection.close();
-                throw new IOException(address + ": authentication failed: " + error.value());
-            }
-        }
-        return connection;
-    }
-
-    private static Reply call(ServerConnection connection, String... command) throws IOException {
-        try {
-            return connection.call(command);
+            return sentinel.call("SENTINEL", "REPLICAS", name).elements();
         } catch (IOException failure) {
-            throw new IOException(connection.address() + ": " + failure.getMessage(), failure);
+            throw new IOException(sentinel.address() + ": " + failure.getMessage(), failure);
         }
     }
 
+    private long timeoutMillis() {
+        return TimeUnit.SECONDS.toMillis(options.access.timeoutSeconds);
+    }
+
+    private synchronized Vertx vertx() {
+        if (vertx == null) {
+            vertx = Vertx.vertx(ToolProcess.get().vertxOptions());
+        }
+        return vertx;
+    }
+
+    private synchronized Client client() {
+        if (client == null) {
+            client = new Client(
+                    vertx(),
+                    ClientOptions.connectingWithin(CONNECT_MILLIS)
+                            .withEncryption(() -> encryption)
+                            .withLimits(LIMITS));
+        }
+        return client;
+    }
+
+    /** Closes all connections. */
     @Override
-    public void close() {
-        vertx.close();
+    public synchronized void close() {
+        streams.forEach(RawConnection::close);
+        if (vertx != null) {
+            vertx.close();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.client.Login;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings;
@@ -14,14 +15,6 @@ import picocli.CommandLine.Option;
 public final class CredentialOptions {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
-
-    /** An ACL user, or null for the default user, with its password, or null for none. */
-    record Login(@Nullable String user, @Nullable String password) {
-        @Override
-        public String toString() {
-            return String.valueOf(user);
-        }
-    }
 
     @Option(
             names = "--user",
@@ -121,7 +114,7 @@ public final class CredentialOptions {
     Login serverLogin() throws ToolException {
         String given = secret(password, passwordFile);
         String inherited = inheritsPassword ? System.getenv().getOrDefault("REDISCLI_AUTH", "") : "";
-        return new Login(user, given != null || inherited.isEmpty() ? given : inherited);
+        return Login.ofText(user, given != null || inherited.isEmpty() ? given : inherited);
     }
 
     static @Nullable String secret(@Nullable String argument, @Nullable Path file) throws ToolException {

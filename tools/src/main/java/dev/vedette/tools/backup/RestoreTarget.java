@@ -29,11 +29,6 @@ public final class RestoreTarget {
         return new Connector(connection);
     }
 
-    /** Connects to the selected server, or to the master that the sentinels report. */
-    public static ServerConnection open(Connector connector) throws ToolException {
-        return connector.open();
-    }
-
     public boolean isUnixSocket() {
         return connection.socket != null;
     }

@@ -1,9 +1,10 @@
 package dev.vedette.tools.backup;
 
 import dev.vedette.info.InfoFields;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.wire.rdb.RdbFormatException;
 import dev.vedette.wire.rdb.ReplicaProfile;
-import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.TransferDecoder;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -37,7 +38,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
      * @throws ToolException if the server or the connection fails
      * @throws IOException if the file cannot be written
      */
-    public static SnapshotDownload to(Path file, ServerConnection server, boolean follow)
+    public static SnapshotDownload to(Path file, RawConnection server, boolean follow)
             throws IOException, ToolException {
         SnapshotDownload download = new SnapshotDownload();
         try (FileChannel channel = FileChannel.open(
@@ -54,7 +55,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     }
 
     /** Writes the snapshot to the file without verifying it. Throws like {@link #to}. */
-    static void run(ServerConnection server, FileChannel file) throws IOException, ToolException {
+    static void run(RawConnection server, FileChannel file) throws IOException, ToolException {
         try (StatusLine _ = StatusLine.ofTransfer(server, file)) {
             new SnapshotDownload().receive(server, file, false);
         }
@@ -79,7 +80,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
         return rest;
     }
 
-    private static VerifiedRdb verify(Path partial, ServerConnection server) throws IOException, ToolException {
+    private static VerifiedRdb verify(Path partial, RawConnection server) throws IOException, ToolException {
         try {
             return RdbScan.read(partial);
         } catch (RdbFormatException invalid) {
@@ -88,7 +89,7 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
         }
     }
 
-    private void receive(ServerConnection server, FileChannel file, boolean follow) throws IOException, ToolException {
+    private void receive(RawConnection server, FileChannel file, boolean follow) throws IOException, ToolException {
         TransferDecoder decoder = new TransferDecoder();
         for (Buffer chunk = request(server, follow); ; chunk = read(server, decoder)) {
             int end = decoder.feed(chunk, this);
@@ -109,11 +110,10 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
     }
 
     /** Requests a full sync and returns the first bytes of the transfer. */
-    private Buffer request(ServerConnection server, boolean follow) throws ToolException {
+    private Buffer request(RawConnection server, boolean follow) throws ToolException {
         try {
             // All settings are optional. Without the first, the server saves to its own disk before it sends.
-            if (server.call("REPLCONF", "capa", "eof") instanceof Reply.Error error
-                    && error.value().startsWith("NOAUTH")) {
+            if (server.call("REPLCONF", "capa", "eof").text().startsWith("NOAUTH")) {
                 throw ToolException.failed(server.address()
                         + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
             }
@@ -122,28 +122,28 @@ public final class SnapshotDownload implements TransferDecoder.Sink {
             }
             server.call("REPLCONF", "capa", ReplicaProfile.CAPABILITY);
             server.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
-            Reply reply = server.call("PSYNC", "?", "-1");
-            if (!(reply instanceof Reply.Error error)) {
-                String[] fullResync = String.valueOf(reply.text()).split(" ", -1);
+            Frame reply = server.call("PSYNC", "?", "-1");
+            if (!reply.isError()) {
+                String[] fullResync = reply.text().split(" ", -1);
                 offset = fullResync.length == 3 ? InfoFields.whole(fullResync[2], -1) : -1;
                 replicationId = fullResync.length == 3 ? fullResync[1] : "";
-                return server.read();
+                return Buffer.buffer(server.read());
             }
             // Users that were set up for redis-cli --rdb may run only SYNC.
-            if (!error.value().startsWith("NOPERM") && !error.value().startsWith("ERR unknown command")) {
-                throw ToolException.failed(server.address() + " sent no snapshot: " + error.value());
+            if (!reply.text().startsWith("NOPERM") && !reply.text().startsWith("ERR unknown command")) {
+                throw ToolException.failed(server.address() + " sent no snapshot: " + reply.text());
             }
-            server.send("SYNC");
-            return server.read();
+            server.send(List.of("SYNC"));
+            return Buffer.buffer(server.read());
         } catch (IOException failure) {
             throw ToolException.failed(server.address() + " sent no snapshot: " + failure.getMessage()
                     + " (check the port and the TLS options)");
         }
     }
 
-    private static Buffer read(ServerConnection server, TransferDecoder decoder) throws ToolException {
+    private static Buffer read(RawConnection server, TransferDecoder decoder) throws ToolException {
         try {
-            return server.read();
+            return Buffer.buffer(server.read());
         } catch (IOException failure) {
             throw ToolException.failed(
                     "the transfer from " + server.address() + " failed after " + decoder.readBytes() + " bytes",

@@ -1,6 +1,8 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.host.InvalidConfigException;
@@ -42,12 +44,12 @@ final class SourceCheck {
 
     private static final Pattern COMMAND_STAT = Pattern.compile("cmdstat_(.+):calls=([1-9]\\d*),.*");
 
-    private final ServerConnection source;
+    private final BlockingConnection source;
     private final TemporaryServer vedette;
     private final Path directory;
     private final MigrationReport report;
 
-    private SourceCheck(ServerConnection source, TemporaryServer vedette, Path directory, MigrationReport report) {
+    private SourceCheck(BlockingConnection source, TemporaryServer vedette, Path directory, MigrationReport report) {
         this.source = source;
         this.vedette = vedette;
         this.directory = directory;
@@ -59,12 +61,13 @@ final class SourceCheck {
         options.validate();
 
         try (Connector connector = new Connector(options);
-                ServerConnection source = connector.open();
+                BlockingConnection source = connector.open();
                 Staging staging = Staging.temporary("check")) {
             try (TemporaryServer vedette = staging.emptyServer()) {
                 vedette.start();
                 MigrationReport report = new MigrationReport(out);
-                new SourceCheck(source, vedette, staging.file(""), report).checkAll(staging.file("snapshot"));
+                new SourceCheck(source, vedette, staging.file(""), report)
+                        .checkAll(connector, staging.file("snapshot"));
                 return report.finish(source.address());
             }
         } catch (IOException failure) {
@@ -74,7 +77,7 @@ final class SourceCheck {
         }
     }
 
-    private void checkAll(Path snapshot) throws IOException, ToolException {
+    private void checkAll(Connector connector, Path snapshot) throws IOException, ToolException {
         if (source.call("PING") instanceof Reply.Error(String error) && error.startsWith("NOAUTH")) {
             throw ToolException.failed(
                     source.address() + " requires authentication; use --password-file, --password or REDISCLI_AUTH");
@@ -84,8 +87,7 @@ final class SourceCheck {
         commands();
         directives();
         users();
-        // Last, because the connection carries no replies after PSYNC.
-        data(snapshot);
+        data(connector, snapshot);
     }
 
     /** Returns the source's reply. If it is an error, reports the part as not checked and returns an empty array. */
@@ -211,9 +213,10 @@ final class SourceCheck {
         }
     }
 
-    private void data(Path snapshot) throws IOException {
-        try (FileChannel file = FileChannel.open(snapshot, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            SnapshotDownload.run(source, file);
+    private void data(Connector connector, Path snapshot) throws IOException {
+        try (FileChannel file = FileChannel.open(snapshot, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                RawConnection stream = connector.openForSync()) {
+            SnapshotDownload.run(stream, file);
         } catch (ToolException refused) {
             report.unchecked("data", refused.getMessage() + ". A migration by replication needs this snapshot too");
             return;

@@ -1,5 +1,6 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.socket.RawConnection;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
@@ -57,7 +58,7 @@ final class StatusLine implements AutoCloseable {
         return ofBytes(verb + " " + DurableFiles.name(file), channel::position, channel.size());
     }
 
-    static StatusLine ofTransfer(ServerConnection from, FileChannel to) {
+    static StatusLine ofTransfer(RawConnection from, FileChannel to) {
         return of(() -> "Receiving from " + from.address() + ": " + (to.position() >> 20) + " MiB");
     }
 

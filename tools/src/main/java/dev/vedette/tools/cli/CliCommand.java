@@ -5,7 +5,6 @@ import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Words;
 import dev.vedette.tools.host.ToolProcess;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -117,13 +116,10 @@ public final class CliCommand implements Callable<Integer> {
             return USAGE;
         }
         ToolProcess.get().installLog("cli", "nothing");
-        // The JDK's resolver follows the system's configuration, as the servers do.
-        System.setProperty("vertx.disableDnsResolver", "true");
-        Vertx vertx = Vertx.vertx(ToolProcess.get().vertxOptions());
         boolean terminal = Boolean.getBoolean("vedette.terminal");
         CliSession.Options options = new CliSession.Options(
                 Objects.requireNonNullElse(raw, !terminal), terminal, resp3, followsRedirects, command.isEmpty());
-        CliSession session = new CliSession(vertx, target, System.out, options, database);
+        CliSession session = new CliSession(target, System.out, options, database);
         try {
             session.connection();
             boolean succeeded = command.isEmpty() ? runLines(session) : session.run(exactCommand());

@@ -1,12 +1,14 @@
 package dev.vedette.tools.cli;
 
+import dev.vedette.client.Redirect;
+import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
-import io.vertx.core.Vertx;
+import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +29,9 @@ final class CliSession {
 
     private static final Pattern SUBSCRIPTION = Pattern.compile("[ps]?(un)?subscribe");
     private static final Pattern MESSAGE = Pattern.compile("[ps]?message");
-    private static final Pattern REDIRECT = Pattern.compile("(MOVED|ASK) (\\d+) (.*):(\\d{1,5})");
     private static final int REDIRECTS_MAX = 16;
-    private static final long INPUT_POLL_MILLIS = 50;
+    private static final Duration INPUT_POLL = Duration.ofMillis(50);
 
-    private final Vertx vertx;
     private final TargetOptions target;
     private final PrintStream out;
     private final Options options;
@@ -47,8 +47,7 @@ final class CliSession {
     private boolean hasShardChannels;
     private boolean pushesMessages;
 
-    CliSession(Vertx vertx, TargetOptions target, PrintStream out, Options options, int database) {
-        this.vertx = vertx;
+    CliSession(TargetOptions target, PrintStream out, Options options, int database) {
         this.target = target;
         this.out = out;
         this.options = options;
@@ -60,7 +59,7 @@ final class CliSession {
         CliConnection current = connection;
         return current != null && (current.isOpen() || databaseAfterExec != null)
                 ? current
-                : use(selected == null ? target.connect(vertx) : target.connect(vertx, selected));
+                : use(selected == null ? target.connect() : target.connect(selected));
     }
 
     /** Switches to another server. If that fails, later commands try it again and never reach the previous server. */
@@ -72,6 +71,7 @@ final class CliSession {
 
     private CliConnection use(CliConnection opened) throws IOException {
         disconnect();
+        opened.endSetup();
         if (!database.equals("0")) {
             prepare(opened, "select database " + database, "SELECT", database);
         }
@@ -83,7 +83,7 @@ final class CliSession {
     }
 
     private static void prepare(CliConnection opened, String purpose, String... command) throws IOException {
-        Frame reply = opened.call(List.of(command), CliConnection.NO_TIMEOUT);
+        Frame reply = opened.call(List.of(command));
         if (reply.isError()) {
             opened.close();
             throw new IOException("cannot " + purpose + ": " + reply.text());
@@ -143,7 +143,7 @@ final class CliSession {
         }
         track(name, command, reply);
         while (name.equals("monitor") && reply.text().equals("OK")) {
-            print(used.next(CliConnection.NO_TIMEOUT));
+            print(used.next());
         }
         return !reply.isError();
     }
@@ -151,8 +151,8 @@ final class CliSession {
     /** Prints pub/sub messages for as long as there is a subscription and the input has no further command. */
     void printMessages(InputStream commands) throws IOException {
         while (connection != null && isSubscribed() && commands.available() == 0) {
-            if (connection.awaitInput(INPUT_POLL_MILLIS)) {
-                Frame message = connection.next(CliConnection.NO_TIMEOUT);
+            if (connection.awaitInput(INPUT_POLL)) {
+                Frame message = connection.next();
                 trackSubscriptions(message);
                 print(message);
             }
@@ -203,19 +203,18 @@ final class CliSession {
         CliConnection used = first;
         Frame reply = call(used, command);
         for (int i = 0; options.followsRedirects() && i < REDIRECTS_MAX && reply.isError(); i++) {
-            Matcher redirect = REDIRECT.matcher(reply.text());
-            if (!redirect.matches()) {
+            Redirect redirect = Redirect.of(new Reply.Error(reply.text())).orElse(null);
+            if (redirect == null) {
                 break;
             }
-            // An empty host means the same host.
-            String host = redirect.group(3).isEmpty() ? used.endpoint().host() : redirect.group(3);
-            ServerAddress owner = new ServerAddress(host, Integer.parseInt(redirect.group(4)));
+            ServerAddress owner =
+                    new ServerAddress(redirect.target(used.endpoint().host()).host(), redirect.port());
             if (options.showsRedirects()) {
-                write("-> Redirected to slot [" + redirect.group(2) + "] located at " + owner + "\n");
+                write("-> Redirected to slot [" + redirect.slot() + "] located at " + owner + "\n");
             }
-            used = use(target.connect(vertx, owner));
-            if (redirect.group(1).equals("ASK")) {
-                used.call(List.of("ASKING"), CliConnection.NO_TIMEOUT);
+            used = use(target.connect(owner));
+            if (redirect.ask()) {
+                used.call(List.of("ASKING"));
             }
             reply = call(used, command);
         }
@@ -226,9 +225,7 @@ final class CliSession {
     private Frame call(CliConnection used, List<String> command) throws IOException {
         String name = ByteText.lower(command.getFirst());
         int unconfirmed = SUBSCRIPTION.matcher(name).matches() ? Math.max(1, command.size() - 1) : 0;
-        for (Frame reply = used.call(command, CliConnection.NO_TIMEOUT);
-                ;
-                reply = used.next(CliConnection.NO_TIMEOUT)) {
+        for (Frame reply = used.call(command); ; reply = used.next()) {
             // Only in RESP2 do messages look like replies.
             boolean mayBeMessage = reply.isPush() || (!pushesMessages && (isSubscribed() || unconfirmed > 0));
             boolean isMessage = mayBeMessage

@@ -1,5 +1,6 @@
 package dev.vedette.tools.cli;
 
+import dev.vedette.socket.Frame;
 import dev.vedette.syntax.Quoting;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.vedette.tools.cli;
 
-import io.vertx.core.net.SocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,10 +33,6 @@ record ServerAddress(String host, int port) {
             throw new IllegalArgumentException("the port must be between 1 and 65535, not " + port);
         }
         return new ServerAddress(host, port);
-    }
-
-    SocketAddress socketAddress() {
-        return port == 0 ? SocketAddress.domainSocketAddress(host) : SocketAddress.inetSocketAddress(port, host);
     }
 
     @Override

@@ -1,15 +1,13 @@
 package dev.vedette.tools.cli;
 
+import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.tls.BlockingTls;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings.Identity;
-import dev.vedette.wire.tls.TrustedCas;
-import dev.vedette.wire.tls.VertxCertificates;
-import io.vertx.core.Vertx;
-import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -115,14 +113,14 @@ final class TargetOptions {
     }
 
     /** Connects to the selected server. With sentinels, each call looks up the current master. */
-    CliConnection connect(Vertx vertx) throws IOException {
+    CliConnection connect() throws IOException {
         if (sentinels.isEmpty()) {
-            return connect(vertx, server());
+            return connect(server());
         }
         List<String> failures = new ArrayList<>();
         for (String address : sentinels) {
-            try (CliConnection sentinel = open(vertx, ServerAddress.parse(address, DEFAULT_SENTINEL_PORT))) {
-                return connectToMaster(vertx, lookUpMaster(sentinel));
+            try (CliConnection sentinel = open(ServerAddress.parse(address, DEFAULT_SENTINEL_PORT))) {
+                return connectToMaster(lookUpMaster(sentinel));
             } catch (IOException failure) {
                 failures.add(failure.getMessage());
             }
@@ -131,15 +129,10 @@ final class TargetOptions {
     }
 
     /** Connects to the given server, with the credentials and TLS settings of the options. */
-    CliConnection connect(Vertx vertx, ServerAddress endpoint) throws IOException {
-        CliConnection connection = open(vertx, endpoint);
-        try {
-            authenticate(connection, user, serverPassword());
-            return connection;
-        } catch (IOException failure) {
-            connection.close();
-            throw failure;
-        }
+    CliConnection connect(ServerAddress endpoint) throws IOException {
+        CliConnection connection = open(endpoint);
+        connection.login(user, serverPassword());
+        return connection;
     }
 
     private @Nullable String serverPassword() {
@@ -148,12 +141,12 @@ final class TargetOptions {
     }
 
     private ServerAddress lookUpMaster(CliConnection sentinel) throws IOException {
-        authenticate(sentinel, sentinelUser, sentinelPassword);
+        sentinel.login(sentinelUser, sentinelPassword);
         List<String> query = List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", ByteText.encode(masterName));
-        Frame reply = sentinel.call(query, timeoutSeconds);
+        Frame reply = sentinel.call(query);
         if (reply.text().startsWith("NOAUTH")) {
-            authenticate(sentinel, user, serverPassword());
-            reply = sentinel.call(query, timeoutSeconds);
+            sentinel.login(user, serverPassword());
+            reply = sentinel.call(query);
         }
         if (!reply.textAt(1).matches("\\d{1,5}")) {
             throw new IOException(sentinel.endpoint() + ": "
@@ -162,10 +155,10 @@ final class TargetOptions {
         return new ServerAddress(reply.textAt(0), Integer.parseInt(reply.textAt(1)));
     }
 
-    private CliConnection connectToMaster(Vertx vertx, ServerAddress endpoint) throws IOException {
-        CliConnection master = connect(vertx, endpoint);
+    private CliConnection connectToMaster(ServerAddress endpoint) throws IOException {
+        CliConnection master = connect(endpoint);
         // A sentinel's view can be outdated. An ACL user without ROLE gets an error here, which is ignored.
-        Frame role = master.call(List.of("ROLE"), timeoutSeconds);
+        Frame role = master.call(List.of("ROLE"));
         if (!role.isError() && !role.textAt(0).equals("master")) {
             master.close();
             throw new IOException("a sentinel reports " + endpoint + ", which is not a master");
@@ -173,40 +166,17 @@ final class TargetOptions {
         return master;
     }
 
-    private void authenticate(CliConnection connection, @Nullable String name, @Nullable String secret)
-            throws IOException {
-        if (name == null && secret == null) {
-            return;
-        }
-        String encoded = ByteText.encode(Objects.requireNonNullElse(secret, ""));
-        Frame reply = connection.call(
-                name == null ? List.of("AUTH", encoded) : List.of("AUTH", ByteText.encode(name), encoded),
-                timeoutSeconds);
-        if (reply.isError()) {
-            throw new IOException(connection.endpoint() + ": authentication failed: " + reply.text());
-        }
+    private CliConnection open(ServerAddress endpoint) throws IOException {
+        return new CliConnection(endpoint, tls ? readTlsFiles()::handshake : null, Duration.ofSeconds(timeoutSeconds));
     }
 
-    private CliConnection open(Vertx vertx, ServerAddress endpoint) throws IOException {
-        NetClientOptions options = new NetClientOptions().setTcpKeepAlive(socket == null);
-        if (tls) {
-            try {
-                options.setSsl(true)
-                        .setHostnameVerificationAlgorithm("")
-                        .setTrustOptions(caFile == null ? systemCas() : VertxCertificates.trustOptions(caFile));
-                if (certificate != null) {
-                    Identity identity = new Identity(certificate, key, System.getenv("VEDETTE_KEY_PASS"));
-                    options.setKeyCertOptions(
-                            VertxCertificates.read("client", identity, caFile).keyCertOptions());
-                }
-            } catch (TlsException invalid) {
-                throw new IOException("cannot set up TLS: " + invalid.getMessage(), invalid);
-            }
+    private BlockingTls readTlsFiles() throws IOException {
+        Identity identity =
+                certificate == null ? null : new Identity(certificate, key, System.getenv("VEDETTE_KEY_PASS"));
+        try {
+            return BlockingTls.read(caFile, identity);
+        } catch (TlsException invalid) {
+            throw new IOException("cannot set up TLS: " + invalid.getMessage(), invalid);
         }
-        return CliConnection.open(vertx, endpoint, options, timeoutSeconds);
-    }
-
-    private static TrustOptions systemCas() throws IOException {
-        return TrustOptions.wrap(TrustedCas.load(List.of(), System.getenv(), skipped -> {}));
     }
 }

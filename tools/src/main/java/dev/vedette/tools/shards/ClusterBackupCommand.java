@@ -1,8 +1,8 @@
 package dev.vedette.tools.shards;
 
 import dev.vedette.file.Fsync;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.DurableFiles;
-import dev.vedette.tools.backup.ServerConnection;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.ToolException;
@@ -61,7 +61,7 @@ final class ClusterBackupCommand extends ClusterTool {
         for (Member master : masters) {
             Path file = directory.resolve("shard-" + (downloads.size() + 1) + ".rdb");
             downloads.add(new Background<>(() -> {
-                try (ServerConnection server = nodes.open(master.address())) {
+                try (RawConnection server = nodes.openForSync(master.address())) {
                     SnapshotDownload.to(file, server, false);
                 }
                 Fsync.path(file);

@@ -1,14 +1,12 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
-import dev.vedette.tools.backup.ServerConnection;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -93,19 +91,21 @@ final class ClusterWriter implements AutoCloseable {
 
     /** One batch is filled while the previous one is in flight. */
     private static final class Pipeline {
-        private final ServerConnection connection;
-        private Buffer bytes = Buffer.buffer();
+        private final BlockingConnection connection;
+        private long unsentBytes;
         private List<byte[][]> unsent = new ArrayList<>();
         private List<byte[][]> inFlight = List.of();
 
-        Pipeline(ServerConnection connection) {
+        Pipeline(BlockingConnection connection) {
             this.connection = connection;
         }
 
         void add(byte[][] command) throws ToolException {
-            bytes.appendBuffer(RespEncoder.command(command));
+            for (byte[] argument : command) {
+                unsentBytes += argument.length;
+            }
             unsent.add(command);
-            if (unsent.size() >= BATCH_COMMANDS || bytes.length() >= BATCH_BYTES) {
+            if (unsent.size() >= BATCH_COMMANDS || unsentBytes >= BATCH_BYTES) {
                 send();
             }
         }
@@ -113,10 +113,10 @@ final class ClusterWriter implements AutoCloseable {
         void send() throws ToolException {
             if (!unsent.isEmpty()) {
                 receive();
-                connection.send(bytes);
+                connection.send(unsent);
                 inFlight = unsent;
                 unsent = new ArrayList<>();
-                bytes = Buffer.buffer();
+                unsentBytes = 0;
             }
         }
 

@@ -3,8 +3,6 @@ package dev.vedette.tools.shards;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
-import io.vertx.core.buffer.Buffer;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -55,15 +53,11 @@ record FunctionLibraries(Map<String, String> code) {
                 continue;
             }
             if (own == null || replace) {
-                Buffer load = RespEncoder.command(
-                        ClusterWriter.ascii("FUNCTION"),
-                        ClusterWriter.ascii("LOAD"),
-                        ClusterWriter.ascii("REPLACE"),
-                        ByteText.bytes(library.getValue()));
+                byte[][] load = ByteText.bytes(List.of("FUNCTION", "LOAD", "REPLACE", library.getValue()));
                 NodeConnections.checked(
                         master,
                         "the function library " + library.getKey(),
-                        nodes.pipeline(master, load, 1).getFirst());
+                        nodes.pipeline(master, List.<byte[][]>of(load)).getFirst());
             } else {
                 out.println("Warning: " + master + " keeps its own version of the function library " + library.getKey()
                         + ".");

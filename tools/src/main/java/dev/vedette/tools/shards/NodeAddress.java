@@ -1,10 +1,12 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -34,6 +36,10 @@ record NodeAddress(String host, int port) {
         return addresses;
     }
 
+    Endpoint endpoint() {
+        return port == UNIX_SOCKET ? new Endpoint.Unix(Path.of(host)) : Endpoint.of(host, port);
+    }
+
     /** Returns the host's IP address, or its name if that cannot be resolved. */
     String ip() {
         try {
@@ -45,6 +51,6 @@ record NodeAddress(String host, int port) {
 
     @Override
     public String toString() {
-        return port == UNIX_SOCKET ? host : (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return endpoint().toString();
     }
 }

@@ -1,21 +1,20 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
-import dev.vedette.tools.backup.RestoreTarget;
-import dev.vedette.tools.backup.ServerConnection;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.MapJson;
 import dev.vedette.topology.Shard;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +49,7 @@ final class NodeConnections implements AutoCloseable {
     private final int timeoutSeconds;
     private final boolean tls;
     private final PrintWriter out;
-    private final Map<NodeAddress, ServerConnection> connections = new HashMap<>();
+    private final Map<NodeAddress, BlockingConnection> connections = new HashMap<>();
 
     /** Waits without output. */
     NodeConnections(CredentialOptions access) throws ToolException {
@@ -76,11 +75,18 @@ final class NodeConnections implements AutoCloseable {
     }
 
     /** Opens a connection that the caller owns. Thread-safe. */
-    ServerConnection open(NodeAddress node) throws ToolException {
+    BlockingConnection open(NodeAddress node) throws ToolException {
         try {
-            return node.port() == NodeAddress.UNIX_SOCKET
-                    ? RestoreTarget.open(connector)
-                    : connector.open(node.host(), node.port());
+            return connector.open(node.endpoint());
+        } catch (IOException failure) {
+            throw ToolException.failed("cannot connect to " + failure.getMessage());
+        }
+    }
+
+    /** Like {@link #open}, for PSYNC and SYNC. */
+    RawConnection openForSync(NodeAddress node) throws ToolException {
+        try {
+            return connector.openForSync(node.endpoint());
         } catch (IOException failure) {
             throw ToolException.failed("cannot connect to " + failure.getMessage());
         }
@@ -88,12 +94,18 @@ final class NodeConnections implements AutoCloseable {
 
     /** Returns the reply, which may be an error. */
     Reply send(NodeAddress node, String... command) throws ToolException {
-        return pipeline(node, RespEncoder.command(command), 1).getFirst();
+        return pipeline(node, List.<byte[][]>of(utf8(command))).getFirst();
     }
 
-    /** Sends encoded commands and returns their replies, which may be errors. */
-    List<Reply> pipeline(NodeAddress node, Buffer commands, int count) throws ToolException {
-        ServerConnection connection = connections.get(node);
+    static byte[][] utf8(String... command) {
+        return Stream.of(command)
+                .map(argument -> argument.getBytes(StandardCharsets.UTF_8))
+                .toArray(byte[][]::new);
+    }
+
+    /** Sends commands and returns their replies, which may be errors. */
+    List<Reply> pipeline(NodeAddress node, List<byte[][]> commands) throws ToolException {
+        BlockingConnection connection = connections.get(node);
         if (connection == null) {
             connection = open(node);
             connections.put(node, connection);
@@ -101,7 +113,7 @@ final class NodeConnections implements AutoCloseable {
         try {
             connection.send(commands);
             List<Reply> replies = new ArrayList<>();
-            while (replies.size() < count) {
+            while (replies.size() < commands.size()) {
                 replies.add(connection.reply());
             }
             return replies;
@@ -120,10 +132,14 @@ final class NodeConnections implements AutoCloseable {
 
     static Reply checked(NodeAddress node, String command, Reply reply) throws ToolException {
         if (reply instanceof Reply.Error(String error)) {
-            String advice = error.startsWith("NOAUTH") ? " Use --password-file, --password or REDISCLI_AUTH." : "";
-            throw ToolException.failed(node + " refused " + command + ": " + error + advice);
+            throw refusal(node, command, error);
         }
         return reply;
+    }
+
+    static ToolException refusal(NodeAddress node, String command, String error) {
+        String advice = error.startsWith("NOAUTH") ? " Use --password-file, --password or REDISCLI_AUTH." : "";
+        return ToolException.failed(node + " refused " + command + ": " + error + advice);
     }
 
     String text(NodeAddress node, String... command) throws ToolException {
@@ -140,12 +156,11 @@ final class NodeConnections implements AutoCloseable {
 
     /** Counts the keys of these slots, including those that a migration hides. */
     long keysIn(NodeAddress node, SlotSet slots) throws ToolException {
-        Buffer commands = Buffer.buffer();
-        slots.bits().stream()
-                .forEach(slot -> commands.appendBuffer(
-                        RespEncoder.command("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot))));
+        List<byte[][]> commands = slots.bits().stream()
+                .mapToObj(slot -> utf8("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
+                .toList();
         long keys = 0;
-        for (Reply reply : pipeline(node, commands, slots.size())) {
+        for (Reply reply : pipeline(node, commands)) {
             keys += checked(node, "CLUSTER COUNTKEYSINSLOT", reply) instanceof Reply.Int(long count) ? count : 0;
         }
         return keys;

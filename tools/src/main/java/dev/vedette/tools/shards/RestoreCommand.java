@@ -1,11 +1,11 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.OfflineRestore;
 import dev.vedette.tools.backup.RestoreSource;
 import dev.vedette.tools.backup.RestoreTarget;
-import dev.vedette.tools.backup.ServerConnection;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
@@ -97,7 +97,7 @@ public final class RestoreCommand extends Tool {
     }
 
     private NodeAddress address(Connector connector) throws ToolException {
-        try (ServerConnection server = RestoreTarget.open(connector)) {
+        try (BlockingConnection server = connector.open()) {
             return target.isUnixSocket()
                     ? new NodeAddress(server.address(), NodeAddress.UNIX_SOCKET)
                     : NodeAddress.parse(server.address());

@@ -1,13 +1,11 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.RdbKeys;
-import dev.vedette.tools.backup.ServerConnection;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,24 +89,22 @@ final class RestoreNeeds implements RdbKeys.Receiver {
 
     /** Queues the commands in a transaction and discards it. That applies the ACL and the checks that block writes. */
     private void requireAccepted(NodeConnections nodes, Member master) throws ToolException {
-        List<Buffer> commands = new ArrayList<>(List.of(
-                RespEncoder.command("FLUSHALL"),
-                RespEncoder.command("FUNCTION", "FLUSH"),
-                RespEncoder.command("FUNCTION", "LOAD", "")));
+        List<byte[][]> commands = new ArrayList<>(List.of(
+                NodeConnections.utf8("FLUSHALL"),
+                NodeConnections.utf8("FUNCTION", "FLUSH"),
+                NodeConnections.utf8("FUNCTION", "LOAD", "")));
         byte[] zero = ClusterWriter.ascii("0");
         samples.forEach((slot, key) -> {
             if (master.slots().contains(slot)) {
-                commands.add(RespEncoder.command(ClusterWriter.ascii("SET"), key, zero));
-                commands.add(RespEncoder.command(ClusterWriter.ascii("RESTORE"), key, zero, zero));
+                commands.add(new byte[][] {ClusterWriter.ascii("SET"), key, zero});
+                commands.add(new byte[][] {ClusterWriter.ascii("RESTORE"), key, zero, zero});
             }
         });
         // A connection of its own never reconnects, so no command can run outside the transaction. Closing it discards
         // them.
-        try (ServerConnection server = nodes.open(master.address())) {
+        try (BlockingConnection server = nodes.open(master.address())) {
             NodeConnections.checked(master.address(), "MULTI", server.call("MULTI"));
-            Buffer pipeline = Buffer.buffer();
-            commands.forEach(pipeline::appendBuffer);
-            server.send(pipeline);
+            server.send(commands);
             for (int i = 0; i < commands.size(); i++) {
                 if (server.reply() instanceof Reply.Error(String error) && !error.startsWith("OOM")) {
                     throw ToolException.refused(master + " would refuse the restore: " + error);

@@ -1,10 +1,9 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.tools.backup.ServerConnection;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespEncoder;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -14,11 +13,11 @@ import java.util.stream.Stream;
 /** Finds keys with a server's command table, so that the tool needs none of its own. One thread. */
 final class ServerKeyFinder implements StreamRouter.KeyFinder {
 
-    private final ServerConnection server;
+    private final BlockingConnection server;
     /** For each command seen, whether its first argument is its only key. */
     private final Map<String, Boolean> singleKey = new HashMap<>();
 
-    ServerKeyFinder(ServerConnection server) {
+    ServerKeyFinder(BlockingConnection server) {
         this.server = server;
     }
 
@@ -28,11 +27,11 @@ final class ServerKeyFinder implements StreamRouter.KeyFinder {
             if (command.length > 1 && hasSingleKey(ByteText.of(command[0]))) {
                 return List.of(command[1]);
             }
-            server.send(RespEncoder.command(Stream.concat(
+            Reply keys = server.call(Stream.concat(
                             Stream.of(ClusterWriter.ascii("COMMAND"), ClusterWriter.ascii("GETKEYS")),
                             Stream.of(command))
-                    .toArray(byte[][]::new)));
-            return server.reply().elements().stream()
+                    .toArray(byte[][]::new));
+            return keys.elements().stream()
                     .flatMap(key -> key instanceof Reply.Bulk(byte[] bytes) ? Stream.of(bytes) : Stream.empty())
                     .toList();
         } catch (IOException failure) {

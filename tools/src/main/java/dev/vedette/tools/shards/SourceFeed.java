@@ -1,18 +1,20 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.commands.Args;
-import dev.vedette.tools.backup.ServerConnection;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.tools.backup.SnapshotDownload;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.wire.rdb.ReplicaProfile;
 import dev.vedette.wire.resp.CommandDecoder;
-import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespFormatException;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ final class SourceFeed implements AutoCloseable {
         }
     }
 
-    private record Link(NodeAddress master, ServerConnection connection) {}
+    private record Link(NodeAddress master, RawConnection connection) {}
 
     final SourceShard shard;
     final AtomicLong keysCopied = new AtomicLong();
@@ -72,7 +74,7 @@ final class SourceFeed implements AutoCloseable {
 
     void run() throws ToolException, IOException {
         try (ClusterWriter writer = target.writer();
-                ServerConnection commands = target.connect()) {
+                BlockingConnection commands = target.connect()) {
             StreamRouter router = new StreamRouter(shard.master(), shard.slots, writer, new ServerKeyFinder(commands));
             Patience outage = null;
             while (!closed) {
@@ -96,7 +98,7 @@ final class SourceFeed implements AutoCloseable {
 
     private void replicate(NodeAddress master, ClusterWriter writer, StreamRouter router)
             throws LinkLost, ToolException, IOException {
-        try (ServerConnection connection = fromSource(() -> shard.nodes.open(master))) {
+        try (RawConnection connection = fromSource(() -> shard.nodes.openForSync(master))) {
             if (appliedOffset < 0) {
                 Files.deleteIfExists(spool);
                 SnapshotDownload snapshot = fromSource(() -> SnapshotDownload.to(spool, connection, true));
@@ -123,13 +125,15 @@ final class SourceFeed implements AutoCloseable {
     }
 
     /** Returns false if the master demands a full sync. */
-    private boolean resume(NodeAddress master, ServerConnection connection) throws LinkLost {
+    private boolean resume(NodeAddress master, RawConnection connection) throws LinkLost {
         try {
             connection.call("REPLCONF", "capa", "eof", "capa", "psync2", "capa", ReplicaProfile.CAPABILITY);
             connection.call("REPLCONF", "version", ReplicaProfile.VALKEY_VERSION);
-            Reply reply = NodeConnections.checked(
-                    master, "PSYNC", connection.call("PSYNC", replicationId, Long.toString(appliedOffset + 1)));
-            String[] words = String.valueOf(reply.text()).split(" ", -1);
+            Frame reply = connection.call("PSYNC", replicationId, Long.toString(appliedOffset + 1));
+            if (reply.isError()) {
+                throw NodeConnections.refusal(master, "PSYNC", reply.text());
+            }
+            String[] words = reply.text().split(" ", -1);
             boolean continues = words[0].equals("CONTINUE");
             if (continues && words.length > 1) {
                 replicationId = words[1];
@@ -163,13 +167,13 @@ final class SourceFeed implements AutoCloseable {
         appliedOffset = snapshot.offset();
     }
 
-    private void follow(ServerConnection connection, Buffer first, ClusterWriter writer, StreamRouter router)
+    private void follow(RawConnection connection, Buffer first, ClusterWriter writer, StreamRouter router)
             throws LinkLost, ToolException {
         links.incrementAndGet();
         CommandDecoder decoder = new CommandDecoder(Long.MAX_VALUE);
         long offset = appliedOffset;
         try {
-            for (Buffer chunk = first; !closed; chunk = connection.read()) {
+            for (Buffer chunk = first; !closed; chunk = Buffer.buffer(connection.read())) {
                 decoder.feed(chunk);
                 for (byte[][] command = decoder.next(); command != null; command = decoder.next()) {
                     writes.addAndGet(router.route(command) ? 1 : 0);
@@ -201,7 +205,11 @@ final class SourceFeed implements AutoCloseable {
     void supervise() {
         Link current = link;
         if (current != null && current.master.equals(shard.master())) {
-            current.connection.send("REPLCONF", "ACK", Long.toString(Math.max(0, appliedOffset)));
+            try {
+                current.connection.send(List.of("REPLCONF", "ACK", Long.toString(Math.max(0, appliedOffset))));
+            } catch (IOException lost) {
+                // The feed's next read fails too, and it reconnects.
+            }
         } else if (current != null) {
             current.connection.close();
         }

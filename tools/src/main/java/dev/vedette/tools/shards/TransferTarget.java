@@ -1,9 +1,9 @@
 package dev.vedette.tools.shards;
 
+import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ConvertCommand;
 import dev.vedette.tools.backup.CredentialOptions;
-import dev.vedette.tools.backup.ServerConnection;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
@@ -78,7 +78,7 @@ final class TransferTarget implements AutoCloseable {
         return writer;
     }
 
-    ServerConnection connect() throws ToolException {
+    BlockingConnection connect() throws ToolException {
         return nodes.open(masters.getFirst().address());
     }
 
@@ -115,7 +115,7 @@ final class TransferTarget implements AutoCloseable {
                     "the source needs another full sync, and with --merge the copied keys cannot be distinguished from the target's own");
         }
         for (Member master : masters) {
-            try (ServerConnection server = nodes.open(master.address())) {
+            try (BlockingConnection server = nodes.open(master.address())) {
                 String cursor = "0";
                 do {
                     List<Reply> page = NodeConnections.checked(
@@ -154,7 +154,7 @@ final class TransferTarget implements AutoCloseable {
     @Override
     public void close() {
         for (Member master : inImportMode) {
-            try (ServerConnection server = nodes.open(master.address())) {
+            try (BlockingConnection server = nodes.open(master.address())) {
                 NodeConnections.checked(master.address(), "CONFIG", server.call("CONFIG", "SET", "import-mode", "no"));
             } catch (ToolException | IOException failure) {
                 out.println("Warning: run CONFIG SET import-mode no on " + master + ": " + failure.getMessage());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.socket.Frame;
 import dev.vedette.syntax.ByteText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,16 +1,22 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Endpoint;
+import dev.vedette.client.Login;
 import dev.vedette.sentinel.SentinelOptions;
 import dev.vedette.sentinel.SentinelVerticle;
 import dev.vedette.sentinel.config.ConfigFile;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.syntax.ByteText;
+import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +26,7 @@ public final class EmbeddedSentinel extends EmbeddedNode {
     private final Path configFile;
     private final Function<String, System.Logger> loggers;
     private @Nullable SentinelVerticle sentinel;
-    private volatile Optional<String> password = Optional.empty();
+    private Login login = Login.NONE;
 
     /**
      * Creates an undeployed sentinel.
@@ -44,7 +50,7 @@ public final class EmbeddedSentinel extends EmbeddedNode {
                 throw new IOException(ByteText.decode(refused.error().message()).strip());
         };
         claimPort(config.anyPort());
-        password = config.requirepass();
+        login = new Login(null, config.requirepass().orElse(null), false);
         NodeLogger log = new NodeLogger(loggers.apply("dev.vedette.sentinel." + config.anyPort()), this::isKilled);
         log.setLevel(config.logLevel());
         SentinelVerticle verticle = new SentinelVerticle(
@@ -52,9 +58,16 @@ public final class EmbeddedSentinel extends EmbeddedNode {
         return verticle.deploy(context).onSuccess(deployed -> sentinel = verticle);
     }
 
-    /** Returns the {@code requirepass} of sentinel.conf. */
-    Optional<String> password() {
-        return password;
+    /** Sends commands to this sentinel's own address, logged in with its {@code requirepass}. Thread-safe. */
+    Future<List<Reply>> query(Endpoint self, List<List<String>> commands, int timeoutMillis) {
+        Promise<List<Reply>> replies = Promise.promise();
+        execute(() -> {
+            Client client = new Client(vertx, ClientOptions.connectingWithin(timeoutMillis));
+            client.query(self, login, commands, timeoutMillis)
+                    .onComplete(replies)
+                    .eventually(client::close);
+        });
+        return replies.future();
     }
 
     @Override

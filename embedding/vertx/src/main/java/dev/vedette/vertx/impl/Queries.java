@@ -1,23 +1,17 @@
 package dev.vedette.vertx.impl;
 
+import dev.vedette.client.Endpoint;
 import dev.vedette.info.InfoFields;
-import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
-import dev.vedette.wire.resp.RespEncoder;
 import dev.vedette.wire.resp.RespFormatException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 
 /** Sends commands to active nodes and blocks for the replies. A timeout or an error reply is an IOException. */
 final class Queries {
@@ -52,29 +46,20 @@ final class Queries {
 
     /** Returns a sentinel's replies to {@code SENTINEL <subcommand> <masterName>}. A subcommand may have two words. */
     static List<Reply> sentinel(DeployedNode sentinel, String masterName, String... subcommands) throws IOException {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.setTcpNoDelay(true);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(Plan.HOST), sentinel.port()), TIMEOUT_MILLIS);
-            RespDecoder decoder = new RespDecoder();
-            Optional<String> password = ((EmbeddedSentinel) sentinel.running().verticle()).password();
-            if (password.isPresent()) {
-                ask(socket, decoder, "AUTH", password.get());
-            }
-            List<Reply> replies = new ArrayList<>();
-            for (String subcommand : subcommands) {
-                replies.add(ask(socket, decoder, ("SENTINEL " + subcommand + " " + masterName).split(" ", -1)));
+        List<List<String>> commands = Stream.of(subcommands)
+                .map(subcommand -> List.of(("SENTINEL " + subcommand + " " + masterName).split(" ", -1)))
+                .toList();
+        try {
+            EmbeddedSentinel verticle = (EmbeddedSentinel) sentinel.running().verticle();
+            List<Reply> replies = new Deadline(2 * TIMEOUT_MILLIS)
+                    .await(verticle.query(Endpoint.of(Plan.HOST, sentinel.port()), commands, TIMEOUT_MILLIS));
+            for (Reply reply : replies) {
+                checked(reply);
             }
             return replies;
-        } catch (IOException | RespFormatException e) {
+        } catch (IOException | RejectedExecutionException e) {
             throw failed(sentinel, e);
         }
-    }
-
-    private static Reply ask(Socket socket, RespDecoder decoder, String... command)
-            throws IOException, RespFormatException {
-        socket.getOutputStream().write(RespEncoder.commandBytes(ByteText.bytes(List.of(command))));
-        return checked(decoder.next(socket.getInputStream()));
     }
 
     /** Converts a reply of alternating names and values. */

@@ -187,8 +187,7 @@ public final class Encryption implements Reloadable {
         SocketAddress peer = opened.remoteAddress();
         TlsEngine faster = retries && peer != null ? current.upgrade().towards(peer, name) : null;
         if (faster == null) {
-            TlsEngine engine = Objects.requireNonNull(current.outgoing(), "outgoing TLS is not configured");
-            return install(opened.pipeline(), engine.clientHandler(opened.alloc(), name));
+            return install(opened.pipeline(), outgoing().clientHandler(opened.alloc(), name));
         }
         return install(opened.pipeline(), faster.clientHandler(opened.alloc(), name))
                 .addListener(handshake -> {
@@ -198,8 +197,12 @@ public final class Encryption implements Reloadable {
                 });
     }
 
+    TlsEngine outgoing() {
+        return Objects.requireNonNull(engines.current().outgoing(), "outgoing TLS is not configured");
+    }
+
     /** RFC 6066 forbids IP addresses and a trailing dot in SNI. */
-    private static @Nullable String serverName(String host) {
+    static @Nullable String serverName(String host) {
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
         return name.isEmpty() || NetUtil.isValidIpV4Address(name) || NetUtil.isValidIpV6Address(name) ? null : name;
     }

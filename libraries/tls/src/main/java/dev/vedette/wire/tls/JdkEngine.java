@@ -2,6 +2,8 @@ package dev.vedette.wire.tls;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -12,6 +14,7 @@ import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.StandardConstants;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +36,7 @@ final class JdkEngine implements TlsEngine {
     /** @param handshakes runs the key exchange and certificate verification */
     JdkEngine(
             @Nullable KeyMaterial identity,
-            PeerVerifier verifier,
+            TrustManager verifier,
             HandshakePolicy policy,
             AcceptPolicy accept,
             Executor handshakes)
@@ -97,13 +100,24 @@ final class JdkEngine implements TlsEngine {
     public SslHandler clientHandler(ByteBufAllocator allocator, @Nullable String serverName) {
         SSLEngine engine = shared.createSSLEngine();
         engine.setUseClientMode(true);
+        engine.setSSLParameters(clientParameters(serverName));
+        return new SslHandler(engine, handshakes);
+    }
+
+    /** Layers TLS over a connected socket, without starting the handshake. */
+    SSLSocket clientSocket(Socket plain, String host) throws IOException {
+        SSLSocket socket = (SSLSocket) shared.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+        socket.setSSLParameters(clientParameters(Encryption.serverName(host)));
+        return socket;
+    }
+
+    private SSLParameters clientParameters(@Nullable String serverName) {
         SSLParameters parameters = new SSLParameters(cipherSuites, protocols);
         if (serverName != null) {
             // SNIHostName would reject underscores, which are common in container names.
             byte[] name = serverName.getBytes(StandardCharsets.ISO_8859_1);
             parameters.setServerNames(List.of(new SNIServerName(StandardConstants.SNI_HOST_NAME, name) {}));
         }
-        engine.setSSLParameters(parameters);
-        return new SslHandler(engine, handshakes);
+        return parameters;
     }
 }

@@ -80,17 +80,7 @@ public final class VertxCertificates implements Reloadable {
     }
 
     public TrustOptions trustOptions() {
-        return trustOptions(new PeerVerifier(() -> files.current().trust, SecurityLevel.UNRESTRICTED));
-    }
-
-    /** Returns the options for a client that trusts the CAs in the file. The file is read once. */
-    public static TrustOptions trustOptions(Path caFile) throws TlsException {
-        LenientCertificates.register();
-        TrustStore trust = TrustStore.read(caFile, null);
-        return trustOptions(new PeerVerifier(() -> trust, SecurityLevel.UNRESTRICTED));
-    }
-
-    private static TrustOptions trustOptions(PeerVerifier verifier) {
+        PeerVerifier verifier = new PeerVerifier(() -> files.current().trust, SecurityLevel.UNRESTRICTED);
         return TrustOptions.wrap(new SimpleTrustManagerFactory() {
             @Override
             protected void engineInit(KeyStore store) {}

@@ -2,15 +2,13 @@ package dev.vedette.junit5.impl.spring;
 
 import dev.vedette.embedded.VedetteException;
 import dev.vedette.embedded.VedetteNode;
-import java.io.BufferedReader;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Credentials for an embedded node. */
@@ -18,10 +16,10 @@ record NodeCredentials(@Nullable String username, @Nullable String password) {
 
     static final NodeCredentials NONE = new NodeCredentials(null, null);
 
-    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     boolean isAcceptedBy(VedetteNode node) {
-        return password != null && !reply(node, List.of("PING")).startsWith("-AUTH");
+        return password != null && reply(node, "PING").isPresent();
     }
 
     /** Returns the part of a URL that precedes the host. */
@@ -33,31 +31,21 @@ record NodeCredentials(@Nullable String username, @Nullable String password) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Logs in and returns the first line of the command's reply, or {@code -AUTH} if the login fails. */
-    String reply(VedetteNode node, List<String> command) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.connect(new InetSocketAddress(node.host(), node.port()), TIMEOUT_MILLIS);
-            BufferedReader in =
-                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+    /** Logs in and returns the command's reply, or nothing if the login fails. */
+    Optional<Frame> reply(VedetteNode node, String... command) {
+        try (RawConnection connection = RawConnection.open(node.host(), node.port(), null, TIMEOUT)) {
             if (password != null) {
-                send(socket, username == null ? List.of("AUTH", password) : List.of("AUTH", username, password));
-                if (!"+OK".equals(in.readLine())) {
-                    return "-AUTH";
-                }
+                connection.login(username == null ? null : utf8Bytes(username), utf8Bytes(password));
             }
-            send(socket, command);
-            return String.valueOf(in.readLine());
+            return Optional.of(connection.call(command));
+        } catch (RawConnection.LoginException rejected) {
+            return Optional.empty();
         } catch (IOException e) {
             throw new VedetteException("Cannot check the application's Redis settings at the " + node + ": " + e, e);
         }
     }
 
-    private static void send(Socket socket, List<String> command) throws IOException {
-        StringBuilder request = new StringBuilder("*" + command.size() + "\r\n");
-        for (String argument : command) {
-            request.append("$" + argument.getBytes(StandardCharsets.UTF_8).length + "\r\n" + argument + "\r\n");
-        }
-        socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.UTF_8));
+    private static String utf8Bytes(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 }

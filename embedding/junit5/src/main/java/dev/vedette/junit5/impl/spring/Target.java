@@ -43,8 +43,9 @@ record Target(
         }
         int database = cluster ? 0 : configuredDatabase(url, settings);
         if (database != 0
-                && login.reply(master, List.of("SELECT", Integer.toString(database)))
-                        .startsWith("-ERR")) {
+                && login.reply(master, "SELECT", Integer.toString(database))
+                        .filter(reply -> reply.text().startsWith("ERR"))
+                        .isPresent()) {
             throw new IllegalStateException("The application selects the Redis database " + database
                     + ", which the embedded server does not have. Use @VedetteTest(serverConfig = \"databases "
                     + (database + 1) + "\").");

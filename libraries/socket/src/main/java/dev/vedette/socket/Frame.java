@@ -1,9 +1,9 @@
-package dev.vedette.tools.cli;
+package dev.vedette.socket;
 
-import dev.vedette.syntax.ByteText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,13 +15,13 @@ import java.util.List;
  * @param text a scalar's content, one byte per char
  * @param elements an aggregate's elements; for a map, alternating keys and values
  */
-record Frame(char type, String text, List<Frame> elements) {
+public record Frame(char type, String text, List<Frame> elements) {
 
     private static final Frame NIL = new Frame('_', "", List.of());
     private static final int NESTING_MAX = 1000;
 
     /** Reads one reply and skips its attributes. Blocks. */
-    static Frame read(InputStream in) throws IOException {
+    public static Frame read(InputStream in) throws IOException {
         return read(in, 0);
     }
 
@@ -47,7 +47,7 @@ record Frame(char type, String text, List<Frame> elements) {
         if (length < 0) {
             return NIL;
         }
-        String text = ByteText.of(in.readNBytes(length));
+        String text = new String(in.readNBytes(length), StandardCharsets.ISO_8859_1);
         int prefix = type == '=' ? "txt:".length() : 0;
         if (!line(in).isEmpty() || length < prefix) {
             throw invalid();
@@ -92,20 +92,20 @@ record Frame(char type, String text, List<Frame> elements) {
         return new IOException("the reply is not in the Redis protocol");
     }
 
-    boolean isError() {
+    public boolean isError() {
         return type == '-';
     }
 
-    boolean isNil() {
+    public boolean isNil() {
         return type == '_';
     }
 
-    boolean isPush() {
+    public boolean isPush() {
         return type == '>';
     }
 
     /** Returns the text of an element, or an empty string if there is none. */
-    String textAt(int index) {
+    public String textAt(int index) {
         return index < elements.size() ? elements.get(index).text : "";
     }
 }
