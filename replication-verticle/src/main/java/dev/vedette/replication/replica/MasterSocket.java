@@ -2,13 +2,12 @@ package dev.vedette.replication.replica;
 
 import static dev.vedette.replication.node.NodeServices.reason;
 
-import dev.vedette.net.HostNames;
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Endpoint;
 import dev.vedette.wire.bus.ReplicationConfig;
-import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ final class MasterSocket {
     }
 
     private final Vertx vertx;
-    private @Nullable NetClient client;
+    private @Nullable Client client;
     private @Nullable NetSocket socket;
     private boolean paused;
     private boolean closed;
@@ -38,28 +37,26 @@ final class MasterSocket {
     }
 
     void connect(ReplicationConfig config, String host, int port, Listener listener) {
-        NetClientOptions options = new NetClientOptions().setTcpKeepAlive(true).setConnectTimeout(Integer.MAX_VALUE);
-        String from = config.bindSourceAddr();
-        if (from != null) {
-            options.setLocalAddress(from);
-        }
-        NetClient connecting = vertx.createNetClient(options);
+        Client connecting = new Client(
+                vertx,
+                ClientOptions.connectingWithin(Integer.MAX_VALUE)
+                        .withKeepAlive()
+                        .withSourceAddress(config.bindSourceAddr())
+                        .withEncryption(config::encryption));
         client = connecting;
-        HostNames.connect(connecting, host, port)
-                .compose(opened -> Encryption.secure(config.encryption(), opened, host))
-                .onComplete(connected -> {
-                    if (closed) {
-                        if (connected.succeeded()) {
-                            connected.result().close();
-                        }
-                        connecting.close();
-                    } else if (connected.failed()) {
-                        listener.notConnected(reason(connected.cause()));
-                    } else {
-                        listen(connected.result(), listener);
-                        listener.connected();
-                    }
-                });
+        connecting.openSocket(Endpoint.of(host, port)).onComplete(connected -> {
+            if (closed) {
+                if (connected.succeeded()) {
+                    connected.result().close();
+                }
+                connecting.close();
+            } else if (connected.failed()) {
+                listener.notConnected(reason(connected.cause()));
+            } else {
+                listen(connected.result(), listener);
+                listener.connected();
+            }
+        });
     }
 
     /** Passes the further events of an open connection to another listener. */

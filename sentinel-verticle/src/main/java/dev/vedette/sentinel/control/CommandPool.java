@@ -1,11 +1,10 @@
 package dev.vedette.sentinel.control;
 
-import dev.vedette.sentinel.observe.Connection;
+import dev.vedette.client.Connection;
 import dev.vedette.wire.resp.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -33,7 +32,7 @@ final class CommandPool {
     }
 
     private final Vertx vertx;
-    private final Supplier<Future<NetSocket>> connect;
+    private final Supplier<Future<Connection>> connect;
     private final Supplier<List<List<String>>> handshake;
     private final Deque<Slot> idle = new ArrayDeque<>();
     private final Set<Slot> busy = new HashSet<>();
@@ -44,7 +43,7 @@ final class CommandPool {
      *
      * @param handshake returns the commands that start a new connection, such as AUTH; their replies are ignored
      */
-    CommandPool(Vertx vertx, Supplier<Future<NetSocket>> connect, Supplier<List<List<String>>> handshake) {
+    CommandPool(Vertx vertx, Supplier<Future<Connection>> connect, Supplier<List<List<String>>> handshake) {
         this.vertx = vertx;
         this.connect = connect;
         this.handshake = handshake;
@@ -65,25 +64,25 @@ final class CommandPool {
         long timer = vertx.setTimer(timeoutMs, late -> discard(slot, "no reply within " + timeoutMs + " ms"));
         Connection open = slot.connection;
         if (open != null) {
-            open.send(command, answer -> replied(slot, answer));
+            open.send(command).onSuccess(answer -> replied(slot, answer));
         } else {
             connect.get()
-                    .onSuccess(socket -> connected(slot, socket, command))
+                    .onSuccess(connection -> connected(slot, connection, command))
                     .onFailure(failure -> discard(slot, String.valueOf(failure.getMessage())));
         }
         return reply.future().andThen(done -> vertx.cancelTimer(timer));
     }
 
-    private void connected(Slot slot, NetSocket socket, List<String> command) {
+    private void connected(Slot slot, Connection connection, List<String> command) {
         if (!busy.contains(slot)) {
-            socket.close();
+            connection.close();
             return;
         }
-        Connection connection =
-                Connection.over(socket, push -> discard(slot, "unexpected reply"), reason -> discard(slot, reason));
+        connection.onMessage(message -> discard(slot, "unexpected reply"));
+        connection.onLost(failure -> discard(slot, String.valueOf(failure.getMessage())));
         slot.connection = connection;
-        handshake.get().forEach(words -> connection.send(words, ignored -> {}));
-        connection.send(command, answer -> replied(slot, answer));
+        handshake.get().forEach(connection::send);
+        connection.send(command).onSuccess(answer -> replied(slot, answer));
     }
 
     private void replied(Slot slot, Reply answer) {
@@ -105,7 +104,7 @@ final class CommandPool {
         busy.remove(slot);
         idle.remove(slot);
         if (slot.connection != null) {
-            slot.connection.close();
+            slot.connection.closeGracefully();
         }
         Promise<Reply> reply = slot.reply;
         slot.reply = null;

@@ -1,8 +1,10 @@
 package dev.vedette.sentinel.control;
 
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Endpoint;
 import dev.vedette.controller.HostPort;
 import dev.vedette.controller.Transport;
-import dev.vedette.net.HostNames;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
@@ -11,9 +13,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.NetSocket;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +65,7 @@ public final class PeerChannel {
     }
 
     private final Vertx vertx;
-    private final NetClient client;
-    private final Supplier<@Nullable Encryption> encryption;
+    private final Client client;
 
     private final Supplier<List<List<String>>> handshake;
 
@@ -86,19 +84,18 @@ public final class PeerChannel {
             Optional<String> bindSourceAddress,
             Supplier<@Nullable Encryption> encryption,
             Supplier<List<List<String>>> handshake) {
-        NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
-        bindSourceAddress.ifPresent(options::setLocalAddress);
         this.vertx = vertx;
-        this.client = vertx.createNetClient(options);
-        this.encryption = encryption;
+        this.client = new Client(
+                vertx,
+                ClientOptions.connectingWithin(CONNECT_TIMEOUT_MS)
+                        .withSourceAddress(bindSourceAddress.orElse(null))
+                        .withEncryption(encryption));
         this.handshake = handshake;
     }
 
     /** Returns a new pool of connections to a voter or a data node. */
     CommandPool poolTo(HostPort to, Supplier<List<List<String>>> login) {
-        Supplier<Future<NetSocket>> connect = () -> HostNames.connect(client, to.host(), to.port())
-                .compose(opened -> Encryption.secure(encryption.get(), opened, to.host()));
-        return new CommandPool(vertx, connect, login);
+        return new CommandPool(vertx, () -> client.connect(Endpoint.of(to.host(), to.port())), login);
     }
 
     /** Adds the event bus as a carrier, and closes the one used so far. */

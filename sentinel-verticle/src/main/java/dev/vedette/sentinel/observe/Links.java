@@ -1,5 +1,9 @@
 package dev.vedette.sentinel.observe;
 
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Connection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.sentinel.decide.Address;
 import dev.vedette.sentinel.decide.Event;
 import dev.vedette.sentinel.decide.Event.Pong;
@@ -11,8 +15,8 @@ import dev.vedette.sentinel.decide.Moment;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
+import java.io.EOFException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -45,8 +49,7 @@ public final class Links {
     }
 
     private final Vertx vertx;
-    private final NetClient client;
-    private final @Nullable Encryption encryption;
+    private final Client client;
     private final Credentials credentials;
     private final HostResolver hosts;
     private final Consumer<Function<Moment, Event>> events;
@@ -68,12 +71,13 @@ public final class Links {
             Credentials credentials,
             HostResolver hosts,
             Consumer<Function<Moment, Event>> events) {
-        NetClientOptions options =
-                new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS).setTcpNoDelay(true);
-        bindSourceAddress.ifPresent(options::setLocalAddress);
         this.vertx = vertx;
-        this.client = vertx.createNetClient(options);
-        this.encryption = encryption;
+        this.client = new Client(
+                vertx,
+                ClientOptions.connectingWithin(CONNECT_TIMEOUT_MS)
+                        .withSourceAddress(bindSourceAddress.orElse(null))
+                        .withEncryption(() -> encryption)
+                        .withReconnects());
         this.credentials = credentials;
         this.hosts = hosts;
         this.events = events;
@@ -93,30 +97,21 @@ public final class Links {
                     if (link instanceof LinkId.ToNode node && !found.equals(address) && !attempt.abandoned) {
                         events.accept(at -> new Event.HostMoved(at, node, found));
                     }
-                    return client.connect(address.port(), found.ip());
+                    return client.connect(new Endpoint.Tcp(found.ip(), address.port(), address.host()));
                 })
-                .compose(opened -> Encryption.secureWithRetries(encryption, opened, address.host()))
-                .onSuccess(socket -> {
+                .onSuccess(connection -> {
                     if (attempt.abandoned) {
-                        socket.close();
+                        connection.close();
                         return;
                     }
-                    Connection connection = Connection.over(
-                            socket,
-                            reply -> unsolicited(link, channel, attempt, reply),
-                            reason -> lost(link, channel, attempt, reason, false));
+                    connection.onLost(failure -> lost(link, channel, attempt, failure));
                     attempt.connection = connection;
                     handshake(link, channel, connection);
                     if (channel == Channel.COMMAND) {
                         events.accept(at -> new Event.LinkUp(at, link, channel));
                     }
                 })
-                .onFailure(failure -> lost(
-                        link,
-                        channel,
-                        attempt,
-                        Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
-                        isRefusal(failure)));
+                .onFailure(failure -> lost(link, channel, attempt, failure));
     }
 
     /** Returns true for "connection refused", and false for a timeout or an unreachable host. */
@@ -125,21 +120,29 @@ public final class Links {
                 && String.valueOf(failure.getMessage()).contains("Connection refused");
     }
 
+    /** Ignores the replies to the login: the reply to PING shows whether the instance accepts this sentinel. */
     private void handshake(LinkId link, Channel channel, Connection connection) {
         credentials
                 .handshake(link, channel == Channel.COMMAND ? "cmd" : "pubsub")
-                .forEach(command -> connection.send(command, ignored -> {}));
-        if (channel == Channel.PUBSUB) {
-            connection.sendWithoutCallback(List.of(credentials.name(link, "SUBSCRIBE"), Hello.CHANNEL));
+                .forEach(connection::send);
+        if (channel == Channel.PUBSUB && link instanceof LinkId.ToNode node) {
+            Consumer<Reply> subscriber = reply -> subscriptionReplied(node, connection, reply);
+            connection.onMessage(subscriber);
+            connection
+                    .send(List.of(credentials.name(link, "SUBSCRIBE"), Hello.CHANNEL))
+                    .onSuccess(subscriber::accept);
         }
     }
 
-    private void lost(LinkId link, Channel channel, Attempt attempt, String reason, boolean refused) {
+    private void lost(LinkId link, Channel channel, Attempt attempt, Throwable failure) {
         if (attempt.abandoned) {
             return;
         }
         forget(link, channel, attempt);
-        events.accept(at -> new Event.LinkDown(at, link, channel, reason, refused));
+        String reason = failure instanceof EOFException
+                ? "Server closed the connection"
+                : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        events.accept(at -> new Event.LinkDown(at, link, channel, reason, isRefusal(failure)));
     }
 
     private void forget(LinkId link, Channel channel, Attempt attempt) {
@@ -150,7 +153,7 @@ public final class Links {
         }
     }
 
-    /** Closes a connection without raising an event. */
+    /** Closes a connection without raising an event. Commands that were already sent still reach the instance. */
     public void disconnect(LinkId link, Channel channel) {
         @Nullable EnumMap<Channel, Attempt> both = attempts.get(link);
         @Nullable Attempt attempt = both == null ? null : both.get(channel);
@@ -160,7 +163,7 @@ public final class Links {
         forget(link, channel, attempt);
         @Nullable Connection connection = attempt.connection;
         if (connection != null) {
-            connection.close();
+            connection.closeGracefully();
         }
     }
 
@@ -188,7 +191,9 @@ public final class Links {
     /** Returns the local IP of the command connection, or empty if it is not open. */
     public Optional<String> localHost(LinkId link) {
         @Nullable Connection connection = commands(link);
-        return connection == null ? Optional.empty() : Optional.of(connection.localHost());
+        return connection == null
+                ? Optional.empty()
+                : Optional.of(connection.localAddress().hostAddress());
     }
 
     // ------------------------------------------------------------------ commands
@@ -199,7 +204,7 @@ public final class Links {
         if (connection != null) {
             List<String> words = new ArrayList<>(List.of(credentials.name(link, command)));
             words.addAll(List.of(arguments));
-            connection.send(words, answer);
+            connection.send(words).onSuccess(answer::accept);
         }
     }
 
@@ -318,20 +323,16 @@ public final class Links {
 
     // ------------------------------------------------------------------ Pub/Sub messages
 
-    private void unsolicited(LinkId link, Channel channel, Attempt attempt, Reply reply) {
-        @Nullable Connection connection = attempt.connection;
-        if (channel != Channel.PUBSUB || !(link instanceof LinkId.ToNode node) || connection == null) {
-            return;
-        }
+    private void subscriptionReplied(LinkId.ToNode node, Connection connection, Reply reply) {
         if (reply instanceof Reply.Error error) {
             // SUBSCRIBE failed, so the connection is useless.
-            vertx.setTimer(RESUBSCRIBE_MS, timer -> connection.fail(error.value()));
+            vertx.setTimer(RESUBSCRIBE_MS, timer -> connection.fail(new IOException(error.value())));
             return;
         }
         List<Reply> parts = reply.elements();
         String kind = parts.size() == 3 ? String.valueOf(parts.getFirst().byteText()) : "";
         if (kind.equals("subscribe")) {
-            events.accept(at -> new Event.LinkUp(at, link, channel));
+            events.accept(at -> new Event.LinkUp(at, node, Channel.PUBSUB));
             events.accept(at -> new Event.PubsubHeard(at, node));
         } else if (kind.equals("message")) {
             hello(node, String.valueOf(parts.get(2).byteText()));

@@ -1,20 +1,17 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.net.HostNames;
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Connection;
+import dev.vedette.client.Endpoint.Tcp;
 import dev.vedette.store.sharding.migration.PeerLink;
 import dev.vedette.topology.Endpoint;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespDecoder;
-import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.resp.RespFormatException;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.NetSocket;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.net.ProtocolException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,84 +19,65 @@ import org.jspecify.annotations.Nullable;
 /** Opens {@link PeerLink}s over TCP or TLS. Thread: the store's event loop. */
 public final class PeerSockets implements PeerLink.Dialer {
 
-    private final Vertx vertx;
+    private static final int CONNECT_MILLIS = 60_000;
+
+    private final Client client;
     private final Supplier<@Nullable Encryption> encryption;
-    private @Nullable NetClient client;
 
     /** @param encryption supplies the TLS configuration for new connections, or null for plaintext */
     public PeerSockets(Vertx vertx, Supplier<@Nullable Encryption> encryption) {
-        this.vertx = vertx;
+        this.client =
+                new Client(vertx, ClientOptions.connectingWithin(CONNECT_MILLIS).withEncryption(encryption));
         this.encryption = encryption;
     }
 
     @Override
     public PeerLink open(Endpoint node, Consumer<String> failed) {
-        if (client == null) {
-            client = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
-        }
         Link link = new Link(failed);
-        Encryption now = encryption.get();
-        HostNames.connect(client, node.host(), node.portFor(now != null))
-                .compose(opened -> Encryption.secure(now, opened, node.host()))
-                .onComplete(link::connected, failure -> link.fail(Encryption.reason(failure)));
+        client.connect(new Tcp(node.host(), node.portFor(encryption.get() != null), node.host()))
+                .onComplete(link::connected, link::lost);
         return link;
     }
 
     private static final class Link implements PeerLink {
         private final Consumer<String> failed;
-        private final RespDecoder decoder = new RespDecoder();
-        private final Queue<Consumer<Reply>> awaited = new ArrayDeque<>();
-        private final Queue<Buffer> unsent = new ArrayDeque<>();
-        private @Nullable NetSocket socket;
+        private final List<Runnable> unsent = new ArrayList<>();
+        private @Nullable Connection connection;
         private boolean closed;
 
         Link(Consumer<String> failed) {
             this.failed = failed;
         }
 
-        void connected(NetSocket opened) {
+        void connected(Connection opened) {
             if (closed) {
                 opened.close();
                 return;
             }
-            socket = opened;
-            opened.handler(this::received);
-            opened.exceptionHandler(failure -> fail(Encryption.reason(failure)));
-            opened.closeHandler(gone -> fail("the connection was closed"));
-            unsent.forEach(opened::write);
+            connection = opened;
+            opened.onMessage(reply -> fail("unexpected reply: " + reply.text()));
+            opened.onLost(this::lost);
+            unsent.forEach(Runnable::run);
             unsent.clear();
         }
 
         @Override
         public void send(Consumer<Reply> replied, byte[]... command) {
-            if (closed) {
-                return;
-            }
-            awaited.add(replied);
-            if (socket == null) {
-                unsent.add(RespEncoder.command(command));
-            } else {
-                socket.write(RespEncoder.command(command));
+            if (connection != null) {
+                connection.send(command).onSuccess(replied::accept);
+            } else if (!closed) {
+                unsent.add(() -> send(replied, command));
             }
         }
 
-        private void received(Buffer bytes) {
-            decoder.feed(bytes);
-            try {
-                for (Reply reply = decoder.next(); reply != null && !closed; reply = decoder.next()) {
-                    Consumer<Reply> replied = awaited.poll();
-                    if (replied == null) {
-                        fail("unexpected reply: " + reply.text());
-                    } else {
-                        replied.accept(reply);
-                    }
-                }
-            } catch (RespFormatException foreign) {
-                fail("the reply is not in the Redis protocol");
-            }
+        void lost(Throwable cause) {
+            fail(
+                    cause instanceof ProtocolException
+                            ? "the reply is not in the Redis protocol"
+                            : Encryption.reason(cause));
         }
 
-        void fail(String cause) {
+        private void fail(String cause) {
             if (!closed) {
                 close();
                 failed.accept(cause);
@@ -109,8 +87,8 @@ public final class PeerSockets implements PeerLink.Dialer {
         @Override
         public void close() {
             closed = true;
-            if (socket != null) {
-                socket.close();
+            if (connection != null) {
+                connection.closeGracefully();
             }
         }
     }

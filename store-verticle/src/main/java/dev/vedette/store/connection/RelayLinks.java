@@ -1,6 +1,8 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.net.HostNames;
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Endpoint.Tcp;
 import dev.vedette.net.VertxInternals;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.sharding.MessageLinks;
@@ -14,8 +16,6 @@ import dev.vedette.wire.resp.RespFormatException;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends pub/sub messages to other cluster nodes, over one connection per node to its client port. A link opens with the
  * first message. If it fails, its unsent messages are dropped. Thread: the store's event loop.
+ *
+ * <p>A link writes raw bytes, so a message is encoded once for all nodes, and the buffer limit bounds the memory in use.
  */
 public final class RelayLinks implements MessageLinks {
 
@@ -36,11 +38,12 @@ public final class RelayLinks implements MessageLinks {
     private static final long DEFAULT_BUFFER_BYTES = 256L << 20;
 
     private static final long TIMEOUT_MILLIS_MIN = 5000;
+    private static final int CONNECT_MILLIS = 60_000;
     private static final long RECONNECT_MILLIS = 100;
     private static final long WARNING_INTERVAL_MILLIS = 60_000;
 
     private final Vertx vertx;
-    private final NetClient client;
+    private final Client client;
     private final ServerConfig config;
     private final Supplier<@Nullable Encryption> encryption;
     private final System.Logger log;
@@ -50,8 +53,9 @@ public final class RelayLinks implements MessageLinks {
 
     public RelayLinks(Vertx vertx, ServerConfig config, Supplier<@Nullable Encryption> encryption, System.Logger log) {
         this.vertx = vertx;
-        this.client =
-                vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true).setTcpKeepAlive(true));
+        this.client = new Client(
+                vertx,
+                ClientOptions.connectingWithin(CONNECT_MILLIS).withKeepAlive().withEncryption(encryption));
         this.config = config;
         this.encryption = encryption;
         this.log = log;
@@ -126,9 +130,7 @@ public final class RelayLinks implements MessageLinks {
             }
             long timeout = Math.max(TIMEOUT_MILLIS_MIN, config.getLong("cluster-node-timeout"));
             timer = vertx.setPeriodic(timeout, due -> checkProgress());
-            Encryption tls = encryption.get();
-            HostNames.connect(client, endpoint.host(), endpoint.portFor(tls != null))
-                    .compose(opened -> Encryption.secure(tls, opened, endpoint.host()))
+            client.openSocket(new Tcp(endpoint.host(), endpoint.portFor(encryption.get() != null), endpoint.host()))
                     .onSuccess(this::connected)
                     .onFailure(failure -> fail(String.valueOf(failure.getMessage())));
         }

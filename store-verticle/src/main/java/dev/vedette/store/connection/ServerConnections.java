@@ -1,21 +1,19 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.net.HostNames;
+import dev.vedette.client.Client;
+import dev.vedette.client.ClientOptions;
+import dev.vedette.client.Connection;
+import dev.vedette.client.Endpoint;
 import dev.vedette.store.command.OtherServers;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.resp.RespDecoder;
-import dev.vedette.wire.resp.RespEncoder;
-import dev.vedette.wire.resp.RespFormatException;
 import dev.vedette.wire.tls.Encryption;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 public final class ServerConnections implements OtherServers {
 
     private static final long KEPT_MILLIS = 10_000;
+    private static final int CONNECT_MILLIS = 60_000;
 
     private final Vertx vertx;
-    private final NetClient client;
-    private final Supplier<@Nullable Encryption> encryption;
+    private final Client client;
     private final Map<String, Idle> idle = new HashMap<>();
 
-    private record Idle(NetSocket socket, long timer) {}
+    private record Idle(Connection connection, long timer) {}
 
     /**
      * Creates a connection cache for the current verticle.
@@ -41,9 +39,9 @@ public final class ServerConnections implements OtherServers {
      * @param encryption supplies the TLS configuration for new connections, or null for plaintext
      */
     public ServerConnections(Vertx vertx, Supplier<@Nullable Encryption> encryption) {
-        this.encryption = encryption;
         this.vertx = vertx;
-        this.client = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
+        this.client =
+                new Client(vertx, ClientOptions.connectingWithin(CONNECT_MILLIS).withEncryption(encryption));
     }
 
     @Override
@@ -58,7 +56,7 @@ public final class ServerConnections implements OtherServers {
         Idle kept = idle.remove(name(server));
         if (kept != null) {
             vertx.cancelTimer(kept.timer);
-            exchange.begin(kept.socket, true);
+            exchange.begin(kept.connection, true);
         } else {
             exchange.connect();
         }
@@ -68,25 +66,24 @@ public final class ServerConnections implements OtherServers {
         return server.host() + " " + server.port();
     }
 
-    private void keep(Address server, NetSocket socket) {
+    private void keep(Address server, Connection connection) {
         String name = name(server);
         if (idle.containsKey(name)) {
-            socket.close();
+            connection.close();
             return;
         }
-        long timer = vertx.setTimer(KEPT_MILLIS, due -> forget(name, socket));
-        idle.put(name, new Idle(socket, timer));
-        socket.handler(unasked -> forget(name, socket));
-        socket.exceptionHandler(failure -> forget(name, socket));
-        socket.closeHandler(closed -> forget(name, socket));
+        long timer = vertx.setTimer(KEPT_MILLIS, due -> forget(name, connection));
+        idle.put(name, new Idle(connection, timer));
+        connection.onMessage(unexpected -> forget(name, connection));
+        connection.onLost(failure -> forget(name, connection));
     }
 
-    private void forget(String name, NetSocket socket) {
+    private void forget(String name, Connection connection) {
         Idle kept = idle.get(name);
-        if (kept != null && kept.socket == socket) {
+        if (kept != null && kept.connection == connection) {
             idle.remove(name);
             vertx.cancelTimer(kept.timer);
-            socket.close();
+            connection.close();
         }
     }
 
@@ -97,8 +94,7 @@ public final class ServerConnections implements OtherServers {
         private final List<List<byte[]>> commands;
         private final Consumer<List<Reply>> done;
         private final List<Reply> replies = new ArrayList<>();
-        private RespDecoder decoder = new RespDecoder();
-        private @Nullable NetSocket socket;
+        private @Nullable Connection connection;
         private boolean reused;
         private boolean ended;
         private long timer = -1;
@@ -116,75 +112,44 @@ public final class ServerConnections implements OtherServers {
                 end(false);
                 return;
             }
-            restartTimer();
-            Encryption now = encryption.get();
-            HostNames.connect(client, server.host(), server.port())
-                    .compose(opened -> Encryption.secure(now, opened, server.host()))
-                    .onComplete(connected -> {
-                        if (connected.failed()) {
-                            end(false);
-                        } else if (ended) {
-                            connected.result().close();
-                        } else {
-                            begin(connected.result(), false);
-                        }
-                    });
+            startTimer(server.timeoutMillis());
+            client.connect(Endpoint.of(server.host(), server.port()))
+                    .onComplete(opened -> begin(opened, false), failure -> end(false));
         }
 
-        void begin(NetSocket with, boolean wasIdle) {
-            socket = with;
+        void begin(Connection with, boolean wasIdle) {
+            if (ended) {
+                with.close();
+                return;
+            }
+            connection = with;
             reused = wasIdle;
-            decoder = new RespDecoder();
-            with.handler(this::arrived);
-            with.exceptionHandler(failure -> broken(with));
-            with.closeHandler(closed -> broken(with));
-            send(with, opening);
-        }
-
-        private void send(NetSocket to, List<List<byte[]>> requests) {
-            restartTimer();
-            Buffer all = Buffer.buffer();
-            for (List<byte[]> request : requests) {
-                all.appendBuffer(RespEncoder.command(request.toArray(new byte[0][])));
-            }
-            to.write(all);
-        }
-
-        private void arrived(Buffer bytes) {
-            NetSocket from = socket;
-            if (ended || from == null) {
-                return;
-            }
-            restartTimer();
-            decoder.feed(bytes);
-            try {
-                for (Reply reply = decoder.next(); reply != null; reply = decoder.next()) {
-                    replies.add(reply);
+            with.onLost(failure -> broken());
+            send(with, opening).onSuccess(opened -> {
+                if (replies.stream().anyMatch(Reply::isError)) {
+                    end(false);
+                } else {
+                    send(with, commands).onSuccess(all -> end(true));
                 }
-            } catch (RespFormatException notRedis) {
-                end(false);
-                return;
-            }
-            boolean opened = replies.size() >= opening.size();
-            boolean refused = replies.stream().limit(opening.size()).anyMatch(Reply.Error.class::isInstance);
-            if (opened && refused) {
-                end(false);
-            } else if (replies.size() == opening.size()) {
-                send(from, commands);
-            } else if (replies.size() >= opening.size() + commands.size()) {
-                end(true);
-            }
+            });
+        }
+
+        /** Collects each reply as it arrives, because MIGRATE deletes the confirmed keys even if the connection then fails. */
+        private Future<?> send(Connection to, List<List<byte[]>> requests) {
+            startTimer(server.timeoutMillis());
+            List<Future<Reply>> sent = to.sendAll(requests.stream()
+                    .map(request -> request.toArray(byte[][]::new))
+                    .toList());
+            sent.forEach(reply -> reply.onSuccess(replies::add));
+            return Future.all(sent);
         }
 
         /**
          * Handles a failed connection. A cached one may have been closed while idle, so retry with a new one if no
          * reply has arrived.
          */
-        private void broken(NetSocket which) {
-            if (ended || which != socket) {
-                return;
-            }
-            socket = null;
+        private void broken() {
+            connection = null;
             if (reused && replies.isEmpty()) {
                 connect();
             } else {
@@ -192,9 +157,21 @@ public final class ServerConnections implements OtherServers {
             }
         }
 
-        private void restartTimer() {
+        private void startTimer(long millis) {
             vertx.cancelTimer(timer);
-            timer = vertx.setTimer(server.timeoutMillis(), due -> end(false));
+            timer = vertx.setTimer(millis, due -> checkProgress());
+        }
+
+        /** The timeout counts from the last received byte, so a long reply may take longer. */
+        private void checkProgress() {
+            long idleMillis = connection == null
+                    ? Long.MAX_VALUE
+                    : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - connection.lastReceivedNanos());
+            if (idleMillis < server.timeoutMillis()) {
+                startTimer(server.timeoutMillis() - idleMillis);
+            } else {
+                end(false);
+            }
         }
 
         private void end(boolean reusable) {
@@ -203,7 +180,7 @@ public final class ServerConnections implements OtherServers {
             }
             ended = true;
             vertx.cancelTimer(timer);
-            NetSocket used = socket;
+            Connection used = connection;
             if (used != null && reusable) {
                 keep(server, used);
             } else if (used != null) {

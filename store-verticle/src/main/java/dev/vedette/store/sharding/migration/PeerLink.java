@@ -19,7 +19,10 @@ public interface PeerLink {
         PeerLink open(Endpoint node, Consumer<String> failed);
     }
 
-    /** Sends a command. Its reply, which may be an error, is passed on unless the link fails or is closed first. */
+    /**
+     * Sends a command, whose arrays must not change afterwards. Its reply, which may be an error, is passed on unless the
+     * link fails or is closed first.
+     */
     void send(Consumer<Reply> replied, byte[]... command);
 
     /** Closes the link. No callback runs afterwards. */
