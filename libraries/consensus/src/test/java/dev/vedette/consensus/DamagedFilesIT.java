@@ -149,6 +149,22 @@ class DamagedFilesIT {
     }
 
     @Test
+    void aNewVoterWhoseFirstBatchEndsBeforeTheCommitIndexIsNotRolledBack(@TempDir Path home) {
+        try (TestGroup group = new TestGroup(home)) {
+            group.found("a");
+            group.commit("a", addSlot(0));
+            group.start("b");
+            Voter spare = group.self("b");
+            group.shortenNextAppend("b");
+
+            group.call("a", member -> member.changeVoters(spare, null).otherwiseEmpty());
+
+            assertEquals(Role.FOLLOWER, group.status("b").role(), group.status("b").error());
+            group.awaitSlots("b", SlotSet.of(0, 0));
+        }
+    }
+
+    @Test
     void anUnusableDirectoryIsReportedAndRetried(@TempDir Path home) throws IOException {
         try (TestGroup group = new TestGroup(home)) {
             Files.writeString(group.directory("a"), "not a directory");

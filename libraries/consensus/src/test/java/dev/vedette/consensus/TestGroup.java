@@ -49,6 +49,7 @@ final class TestGroup implements AutoCloseable {
     private volatile long replyDelayMs;
     private volatile DirectorySync.Call fsync = Fsync::path;
     private volatile String losesNextAppendReply = "";
+private volatile String getsShortAppend = "";
 
     TestGroup(Path home) {
         this.home = home;
@@ -93,27 +94,39 @@ final class TestGroup implements AutoCloseable {
         if (target == null) {
             return Future.failedFuture("connection refused");
         }
-        if (to.equals(losesNextAppendReply) && appendsEntries(request)) {
+        Envelope envelope = Envelope.decode(request);
+AppendEntriesRequestProto append = append(envelope);
+if (to.equals(getsShortAppend) && append.getEntriesCount() > 1) {
+getsShortAppend = "";
+var shortened = append.toBuilder().clearEntries().addEntries(append.getEntries(0));
+Buffer payload = Buffer.buffer(shortened.build().toByteArray());
+return target.receive(new Envelope(envelope.kind(), envelope.toId(), envelope.groupId(), envelope.from(), payload).encode());
+}
+if (to.equals(losesNextAppendReply) && append.getEntriesCount() > 0) {
             losesNextAppendReply = "";
             return target.receive(request).compose(reply -> Future.failedFuture("connection reset"));
         }
-        long delayMs = Envelope.decode(request).kind() == Envelope.Kind.REQUEST_VOTE ? voteDelayMs : replyDelayMs;
+        long delayMs = envelope.kind() == Envelope.Kind.REQUEST_VOTE ? voteDelayMs : replyDelayMs;
         return target.receive(request)
                 .compose(reply -> delayMs == 0
                         ? Future.succeededFuture(reply)
                         : vertx.timer(delayMs).map(reply));
     }
 
-    private static boolean appendsEntries(Buffer request) {
-        Envelope envelope = Envelope.decode(request);
+    /** Returns the append in this request, or an empty append for another kind of request. */
+    private static AppendEntriesRequestProto append(Envelope envelope) {
         try {
             return envelope.kind() == Envelope.Kind.APPEND_ENTRIES
-                    && AppendEntriesRequestProto.parseFrom(envelope.payload().getBytes())
-                                    .getEntriesCount()
-                            > 0;
+                    ? AppendEntriesRequestProto.parseFrom(envelope.payload().getBytes())
+                    : AppendEntriesRequestProto.getDefaultInstance();
         } catch (IOException malformed) {
             throw new UncheckedIOException(malformed);
         }
+    }
+
+    /** Ends the next batch for this member after its first entry, as if the others had been committed while it was built. */
+    void shortenNextAppend(String name) {
+        getsShortAppend = name;
     }
 
     void loseNextAppendReply(String name) {
