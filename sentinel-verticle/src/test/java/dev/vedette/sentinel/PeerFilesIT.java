@@ -1,5 +1,7 @@
 package dev.vedette.sentinel;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -20,32 +22,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts a sentinel from the files that Redis 8.8 and Valkey 9.1 wrote (scripts/record-peer-configuration.py). */
+@ExtendWith(VertxExtension.class)
 class PeerFilesIT {
 
     private static final Path PEERS = Path.of("src", "test", "resources", "peers");
 
-    private final Vertx vertx = Vertx.vertx();
+    
 
     @TempDir
     Path directory;
 
-    @AfterEach
-    void close() {
-        vertx.close().await();
-    }
+    
 
     @ParameterizedTest
     @ValueSource(strings = {"redis8", "valkey9"})
-    void servesThePeersCommandsWithItsUsers(String peer) throws Exception {
+    void servesThePeersCommandsWithItsUsers(String peer, Vertx vertx) throws Exception {
         int port = Ports.reserve();
         String text = "port " + port + "\n" + Files.readString(PEERS.resolve(peer + ".conf"));
         Path file = Files.writeString(directory.resolve("sentinel.conf"), text);
-        SentinelConfig config = assertInstanceOf(
-                        SentinelConfigReader.Outcome.Read.class, SentinelConfigReader.read(text, "", directory))
-                .config();
-        SentinelOptions options = new SentinelOptions(config, file, "sentinel", "test", () -> {}, status -> {});
-        vertx.deployVerticle(new SentinelVerticle(options, System.getLogger("test")))
-                .await();
+        DeployedSentinel.deploy(vertx, file, () -> {}).await();
 
         try (TestClient client = new TestClient(port)) {
             Set<String> missing = new TreeSet<>(Files.readAllLines(PEERS.resolve(peer + "-commands.txt")));

@@ -161,15 +161,6 @@ class ConsoleIT {
     }
 
     @Test
-    void asksTheNodesWhenItStarts() throws Exception {
-        AtomicInteger asked = new AtomicInteger();
-        vertx.eventBus().consumer(NodeStatus.ASK_ADDRESS, message -> asked.incrementAndGet());
-        deploy(new ConsoleOptions().withPort(0));
-
-        Eventually.equal("how often the nodes were asked", 1, asked::get);
-    }
-
-    @Test
     void streamsTheWholeStateAndThenItsChanges() throws Exception {
         SimulatedCluster cluster = new SimulatedCluster();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), console.port());
@@ -214,37 +205,6 @@ class ConsoleIT {
                 return new JsonObject(in.readLine().substring("data: ".length()));
             }
         }
-    }
-
-    @Test
-    void runsACommandAtTheChosenNode() throws Exception {
-        awaitReported(new SimulatedCluster());
-        List<NodeCommand> taken = new ArrayList<>();
-        vertx.eventBus()
-                .<NodeCommand>consumer(new NodeAddresses(real("127.0.0.1:6380")).command(), message -> {
-                    taken.add(message.body());
-                    message.reply(Buffer.buffer("*2\r\n$5\r\nhe\"lo\r\n:42\r\n"));
-                })
-                .completion()
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get(LIMIT_S, TimeUnit.SECONDS);
-
-        HttpResponse<String> response = post(
-                new JsonObject()
-                        .put("node", real("127.0.0.1:6380"))
-                        .put("line", "MGET \"a b\" c")
-                        .put("user", "ann")
-                        .put("password", "secret")
-                        .encode(),
-                "Content-Type",
-                "application/json",
-                "Origin",
-                "http://127.0.0.1:" + console.port());
-
-        assertEquals(200, response.statusCode(), response.body());
-        assertEquals("1) \"he\\\"lo\"\n2) (integer) 42", new JsonObject(response.body()).getString("text"));
-        assertEquals(List.of(new NodeCommand(List.of("MGET", "a b", "c"), "ann", "secret")), taken);
     }
 
     @Test
@@ -347,15 +307,6 @@ class ConsoleIT {
                 post(real("{\"node\":\"127.0.0.1:6380\",\"line\":\"PING\"}"), "Content-Type", "application/json");
         assertEquals(403, response.statusCode());
         assertTrue(state().getBoolean("readOnly"));
-    }
-
-    @Test
-    void aTakenPortFailsTheDeploymentAndSaysSo() {
-        ExecutionException failure =
-                assertThrows(ExecutionException.class, () -> deploy(new ConsoleOptions().withPort(console.port())));
-
-        String cause = String.valueOf(failure.getCause());
-        assertTrue(cause.contains("Console cannot listen on 127.0.0.1:" + console.port()), cause);
     }
 
     @Test

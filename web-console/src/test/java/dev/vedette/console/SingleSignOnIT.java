@@ -1,5 +1,6 @@
 package dev.vedette.console;
 
+import dev.vedette.testkit.RecordingLog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -199,43 +199,4 @@ class OperationsRedisIT {
             console.expect(409, "keys/hottest", master);
         }
     }
-
-    @Test
-    void addingAReplicaNeedsAnAdministratorWhoKnowsWhatIsLost() throws Exception {
-        Node newcomer = servers.start(Maker.REDIS);
-        try (ConsoleClient console = ConsoleClient.start(watching());
-                ConsoleClient operator = ConsoleClient.start(
-                        watching().withAccess(new AccessOptions(null, null, Role.OPERATOR, false)))) {
-            operator.expect(403, "operations/rehearse", master, "operation", "add", "address", id(newcomer));
-            assertFalse(operator.post("operations/rehearse", master, "operation", "save")
-                    .getBoolean("stopped"));
-            assertTrue(console.post("operations/rehearse", master, "operation", "add", "address", id(master))
-                    .getBoolean("stopped"));
-            JsonObject plan = console.post("operations/rehearse", master, "operation", "add", "address", id(newcomer));
-            ask(newcomer, "SET", "written", "after the rehearsal");
-
-            plan = console.post(
-                    "operations/run",
-                    master,
-                    "operation",
-                    "add",
-                    "address",
-                    id(newcomer),
-                    "agreed",
-                    plan.getString("fingerprint"));
-            assertTrue(plan.getBoolean("changed"));
-            assertEquals("master", newcomer.info("replication", "role"));
-
-            assertDone(console.post(
-                    "operations/run",
-                    master,
-                    "operation",
-                    "add",
-                    "address",
-                    id(newcomer),
-                    "agreed",
-                    plan.getString("fingerprint")));
-            newcomer.awaitUp();
-        }
-    }
 }

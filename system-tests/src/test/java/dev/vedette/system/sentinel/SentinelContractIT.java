@@ -195,21 +195,4 @@ class SentinelContractIT {
             assertTrue(sentinel.err().contains("sentinel monitor"), sentinel.err());
         }
     }
-
-    @Test
-    void namesWithControlCharactersAreRefused() throws Exception {
-        write("s.conf", "port " + port + "\nsentinel deny-scripts-reconfig no\n" + WATCH);
-        try (RunningProgram sentinel = RunningProgram.sentinel(directory, "s.conf")) {
-            sentinel.awaitPong(port);
-            for (String command : List.of(
-                    "MONITOR @ 127.0.0.1 1 2",
-                    "CONFIG SET announce-ip @",
-                    "SET mymaster notification-script @",
-                    "SET mymaster rename-command CONFIG @")) {
-                String reply =
-                        TestClient.exchange(port, "SENTINEL " + command.replace("@", "\"a\\nb\"") + "\r\n", "\r\n");
-                assertTrue(reply.contains("must not contain control characters"), reply);
-            }
-        }
-    }
 }

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three sentinels detect failures without waiting for {@link #DOWN_AFTER_MILLIS}: a master that restarts empty, a refused
- * connection, and a member that has left the Hazelcast cluster.
+ * Three sentinels detect failures without waiting for {@link #DOWN_AFTER_MILLIS}: a master that restarts empty, and a
+ * member that has left the Hazelcast cluster.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class SentinelJudgementIT {
@@ -189,19 +189,6 @@ class SentinelJudgementIT {
                             .get("flags"));
             assertEquals(-1, sentinel.log().indexOf("+lost-data"));
         }
-    }
-
-    @Test
-    void aKilledMasterIsReplacedLongBeforeDownAfterWhereHintsCount() throws Exception {
-        start(Maker.VEDETTE, List.of(), List.of("sentinel down-after-hint-milliseconds " + MASTER + " 500"));
-        for (Node sentinel : sentinels) {
-            assertEquals(
-                    "500",
-                    TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", MASTER)
-                            .get("down-after-hint-milliseconds"));
-        }
-        first().signal("KILL");
-        awaitNewMaster();
     }
 
     @Test

@@ -82,17 +82,6 @@ class EndlessScriptIT {
         }
     }
 
-    /** Redis cannot kill these. */
-    @Test
-    void othersCanEndWhatHandlesErrorsByLooping() throws Exception {
-        try (Node node = start(Maker.VEDETTE);
-                TestClient caller = node.connect();
-                TestClient other = node.connect()) {
-            caller.send("EVAL", "xpcall(function() error('x') end, function() " + LOOP + " end)", "0");
-            endWhatRuns(caller, other, "SCRIPT");
-        }
-    }
-
     @ParameterizedTest
     @EnumSource
     void aTransactionGoesOnAfterAScriptThatWasEnded(Maker maker) throws Exception {

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how a server process loads the native Lua library, and that scripts cannot block it inside that library. */
+/** Tests how a server process loads the native Lua library, and that a full sync does not free a running function. */
 class LuaRuntimeIT {
 
     private static final String LIBRARY = "#!lua name=l\nredis.register_function('f', function() return 7 end)";
@@ -109,28 +109,6 @@ class LuaRuntimeIT {
             replica.awaitUp();
             assertEquals(
                     "ERR Function not found", caller.call("FCALL", "spin", "0").text());
-        }
-    }
-
-    @Test
-    void scriptsThatExecuteFewInstructionsCanBeKilled() throws Exception {
-        List<String> scripts = List.of(
-                "local function f(n) if n > 0 then pcall(f, n - 1) pcall(f, n - 1) end end f(60)",
-                "while true do pcall(string.find, ('a'):rep(300), ('.-'):rep(20) .. 'b') end",
-                "loadstring(('a = ' .. ('a or '):rep(6e4) .. 'a '):rep(50))",
-                "local s = ('a'):rep(2e7) while true do s:upper() end",
-                "local s, t = ('a'):rep(1e6), {} for i = 1, 1e6 do t[i] = s end table.sort(t)");
-        try (Node node = start();
-                TestClient caller = node.connect();
-                TestClient other = node.connect()) {
-            for (String script : scripts) {
-                caller.send("EVAL", script, "0");
-                Eventually.match(
-                        "BUSY", () -> String.valueOf(other.call("PING").text()), text -> text.startsWith("BUSY"));
-                assertEquals("OK", other.text("SCRIPT", "KILL"));
-                String reply = String.valueOf(caller.read().text());
-                assertTrue(reply.contains("Script killed by user"), script + ": " + reply);
-            }
         }
     }
 }

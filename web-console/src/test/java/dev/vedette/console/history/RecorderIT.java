@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.ConsoleOptions;
-import dev.vedette.console.RecordingLog;
+import dev.vedette.testkit.RecordingLog;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SeenEvent;

@@ -1,4 +1,4 @@
-package dev.vedette.console;
+package dev.vedette.testkit;
 
 import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +15,19 @@ public final class RecordingLog implements System.Logger {
         return text;
     }
 
+    /** Waits until the lines that have not been drained contain the text. */
+    public void await(String text) {
+        Eventually.match("the log has '" + text + "'", this::toString, log -> log.contains(text));
+    }
+
+    @Override
+    public synchronized String toString() {
+        return lines.toString();
+    }
+
     @Override
     public String getName() {
-        return "console";
+        return "test";
     }
 
     @Override
