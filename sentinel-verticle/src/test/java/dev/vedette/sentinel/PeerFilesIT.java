@@ -1,22 +1,18 @@
 package dev.vedette.sentinel;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.vertx.junit5.VertxExtension;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.sentinel.config.SentinelConfig;
-import dev.vedette.sentinel.config.SentinelConfigReader;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,12 +23,8 @@ class PeerFilesIT {
 
     private static final Path PEERS = Path.of("src", "test", "resources", "peers");
 
-    
-
     @TempDir
     Path directory;
-
-    
 
     @ParameterizedTest
     @ValueSource(strings = {"redis8", "valkey9"})

@@ -1,5 +1,9 @@
 package dev.vedette.sentinel;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.hazelcast.config.Config;
 import com.hazelcast.config.FileSystemXmlConfig;
 import com.hazelcast.core.HazelcastInstance;
@@ -46,9 +50,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Sentinel verticles monitor real redis-servers: alone, in a group, over Hazelcast, and beside real redis-sentinels. */
 @ExtendWith(VertxExtension.class)
@@ -90,17 +91,25 @@ class SentinelRedisIT {
 
     private void startServers(int replicas) throws IOException {
         for (int i = 0; i <= replicas; i++) {
-            String following = i == 0 ? "" : "replicaof 127.0.0.1 " + servers.getFirst().port();
-            servers.add(Node.server(Maker.REDIS, directory.resolve("server" + i), "save \"\"", "repl-diskless-sync-delay 0", following));
+            String following =
+                    i == 0 ? "" : "replicaof 127.0.0.1 " + servers.getFirst().port();
+            servers.add(Node.server(
+                    Maker.REDIS,
+                    directory.resolve("server" + i),
+                    "save \"\"",
+                    "repl-diskless-sync-delay 0",
+                    following));
         }
         servers.stream().skip(1).forEach(Node::awaitUp);
     }
 
     private void startSentinels(Maker maker, int count, int quorum, String... directives) throws IOException {
         for (int i = 0; i < count; i++) {
-            Node node = new Node(maker, Node.Kind.SENTINEL, directory.resolve("sentinel" + sentinels.size()), Ports.reserve());
+            Node node = new Node(
+                    maker, Node.Kind.SENTINEL, directory.resolve("sentinel" + sentinels.size()), Ports.reserve());
             node.configure(List.of(
-                    "sentinel monitor " + MASTER + " 127.0.0.1 " + servers.getFirst().port() + " " + quorum,
+                    "sentinel monitor " + MASTER + " 127.0.0.1 "
+                            + servers.getFirst().port() + " " + quorum,
                     // Long enough that a master which is short of CPU is not replaced before the test kills it.
                     "sentinel down-after-milliseconds " + MASTER + " 5000",
                     "sentinel failover-timeout " + MASTER + " 10000",
@@ -113,7 +122,10 @@ class SentinelRedisIT {
                 deploy(node.file("node.conf"));
             }
             // Polls more often, so that the tests do not wait for the INFO period of ten seconds.
-            assertEquals("OK", sentinel(node.port(), "DEBUG", "info-period", "1000", "publish-period", "500").toString());
+            assertEquals(
+                    "OK",
+                    sentinel(node.port(), "DEBUG", "info-period", "1000", "publish-period", "500")
+                            .toString());
         }
     }
 
@@ -150,7 +162,8 @@ class SentinelRedisIT {
 
     /** Sends a SENTINEL subcommand, and waits for the reply. */
     private Response sentinel(int port, String... arguments) {
-        return sentinels.computeIfAbsent(port, _ -> RedisAPI.api(Redis.createClient(vertx, "redis://127.0.0.1:" + port)))
+        return sentinels
+                .computeIfAbsent(port, _ -> RedisAPI.api(Redis.createClient(vertx, "redis://127.0.0.1:" + port)))
                 .send(Command.SENTINEL, arguments)
                 .await();
     }
@@ -171,7 +184,8 @@ class SentinelRedisIT {
                 Response master = sentinel(port, "MASTER", MASTER);
                 assertEquals("master", master.get("flags").toString());
                 assertEquals(servers.size() - 1, master.get("num-slaves").toInteger());
-                assertEquals(sentinels.size() - 1, master.get("num-other-sentinels").toInteger());
+                assertEquals(
+                        sentinels.size() - 1, master.get("num-other-sentinels").toInteger());
             });
         }
     }
@@ -182,7 +196,10 @@ class SentinelRedisIT {
                 "all sentinels name the same new master",
                 () -> sentinels.keySet().stream().map(this::masterPortAt).collect(Collectors.toSet()),
                 ports -> ports.size() == 1 && !ports.contains(servers.getFirst().port()));
-        Node master = servers.stream().filter(server -> named.contains(server.port())).findFirst().orElseThrow();
+        Node master = servers.stream()
+                .filter(server -> named.contains(server.port()))
+                .findFirst()
+                .orElseThrow();
         master.awaitInfo("replication", "role", "master");
         return master;
     }
@@ -265,7 +282,9 @@ class SentinelRedisIT {
         awaitDiscovery();
         Node master = killTheMasterAndSeeItReplaced();
         int port = deployed.getFirst().port();
-        assertEquals("OK 3 usable Sentinels. Quorum and failover authorization can be reached", sentinel(port, "CKQUORUM", MASTER).toString());
+        assertEquals(
+                "OK 3 usable Sentinels. Quorum and failover authorization can be reached",
+                sentinel(port, "CKQUORUM", MASTER).toString());
         String id = sentinel(port, "MYID").toString();
         String epoch = masterField(port, "config-epoch");
 
@@ -293,8 +312,12 @@ class SentinelRedisIT {
         ClusterBus bus = ClusterBus.of(members.getLast());
         List<BallotCast> ballots = new CopyOnWriteArrayList<>();
         Promise<MasterSwitched> announcement = Promise.promise();
-        bus.subscribe(BallotCast.ADDRESS, BallotCast.class, ballots::add).known().await();
-        bus.subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, announcement::tryComplete).known().await();
+        bus.subscribe(BallotCast.ADDRESS, BallotCast.class, ballots::add)
+                .known()
+                .await();
+        bus.subscribe(MasterSwitched.ADDRESS, MasterSwitched.class, announcement::tryComplete)
+                .known()
+                .await();
         awaitDiscovery();
 
         Node master = killTheMasterAndSeeItReplaced();
@@ -302,7 +325,8 @@ class SentinelRedisIT {
         MasterSwitched switched = announcement.future().await();
         assertEquals(master.port(), switched.port());
         for (int port : sentinels.keySet()) {
-            BallotCast ballot = new BallotCast(MASTER, switched.epoch(), sentinel(port, "MYID").toString(), switched.sentinelId());
+            BallotCast ballot = new BallotCast(
+                    MASTER, switched.epoch(), sentinel(port, "MYID").toString(), switched.sentinelId());
             Eventually.holds(ballot + " is on the bus and in the map", () -> {
                 assertTrue(ballots.contains(ballot), ballots::toString);
                 assertEquals(ballot.leader(), second.getMap(BallotCast.MAP).get(ballot.key()));
@@ -346,7 +370,12 @@ class SentinelRedisIT {
     @Test
     void aKilledMasterIsReplacedLongBeforeDownAfterWhereHintsCount() throws Exception {
         startServers(2);
-        startSentinels(Maker.VEDETTE, 3, 2, "sentinel down-after-milliseconds " + MASTER + " 120000", "sentinel down-after-hint-milliseconds " + MASTER + " 500");
+        startSentinels(
+                Maker.VEDETTE,
+                3,
+                2,
+                "sentinel down-after-milliseconds " + MASTER + " 120000",
+                "sentinel down-after-hint-milliseconds " + MASTER + " 500");
         awaitDiscovery();
         for (int port : sentinels.keySet()) {
             assertEquals("120000", masterField(port, "down-after-milliseconds"));
@@ -391,15 +420,20 @@ class SentinelRedisIT {
         awaitDiscovery();
 
         // Only Vedette's sentinel gets the command, so it leads, and the Redis sentinels adopt its result.
-        assertEquals("OK", sentinel(deployed.getFirst().port(), "FAILOVER", MASTER).toString());
+        assertEquals(
+                "OK", sentinel(deployed.getFirst().port(), "FAILOVER", MASTER).toString());
 
         awaitNewMaster();
     }
 
     /** Compares field names, nodes and settings, but not measured values. Unlike Vert.x, TestClient keeps the fields' order. */
     private void assertSameReplies() {
-        awaitSame("the master's fields", port -> List.copyOf(TestClient.fields(port, "SENTINEL", "MASTER", MASTER).keySet()));
-        for (String field : List.of("name", "ip", "port", "flags", "role-reported", "config-epoch", "num-slaves", "quorum", "runid")) {
+        awaitSame(
+                "the master's fields",
+                port -> List.copyOf(
+                        TestClient.fields(port, "SENTINEL", "MASTER", MASTER).keySet()));
+        for (String field : List.of(
+                "name", "ip", "port", "flags", "role-reported", "config-epoch", "num-slaves", "quorum", "runid")) {
             awaitSame(field, port -> masterField(port, field));
         }
         for (String kind : List.of("REPLICAS", "SLAVES")) {
@@ -419,6 +453,8 @@ class SentinelRedisIT {
     }
 
     private static Set<Object> ofEach(int port, String kind, Function<Map<String, String>, Object> part) {
-        return TestClient.fieldsOfEach(port, "SENTINEL", kind, MASTER).stream().map(part).collect(Collectors.toSet());
+        return TestClient.fieldsOfEach(port, "SENTINEL", kind, MASTER).stream()
+                .map(part)
+                .collect(Collectors.toSet());
     }
 }

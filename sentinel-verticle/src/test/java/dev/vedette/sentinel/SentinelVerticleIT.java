@@ -1,5 +1,9 @@
 package dev.vedette.sentinel;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.testkit.Ports;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -25,9 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Deploys one sentinel, without servers. */
 @ExtendWith(VertxExtension.class)
@@ -42,7 +43,13 @@ class SentinelVerticleIT {
 
     @BeforeEach
     void configure(Vertx vertx, @TempDir Path directory) throws IOException {
-        file = Files.write(directory.resolve("sentinel.conf"), List.of("port " + port, "bind 127.0.0.1", "sentinel deny-scripts-reconfig no", "sentinel monitor m 127.0.0.1 " + Ports.reserve() + " 2"));
+        file = Files.write(
+                directory.resolve("sentinel.conf"),
+                List.of(
+                        "port " + port,
+                        "bind 127.0.0.1",
+                        "sentinel deny-scripts-reconfig no",
+                        "sentinel monitor m 127.0.0.1 " + Ports.reserve() + " 2"));
         client = RedisAPI.api(Redis.createClient(vertx, "redis://127.0.0.1:" + port));
     }
 
@@ -66,7 +73,13 @@ class SentinelVerticleIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MONITOR a\nb 127.0.0.1 PORT 2", "CONFIG SET announce-ip a\nb", "SET m notification-script a\nb", "SET m rename-command CONFIG a\nb"})
+    @ValueSource(
+            strings = {
+                "MONITOR a\nb 127.0.0.1 PORT 2",
+                "CONFIG SET announce-ip a\nb",
+                "SET m notification-script a\nb",
+                "SET m rename-command CONFIG a\nb"
+            })
     void namesWithControlCharactersAreRefused(String command, Vertx vertx, VertxTestContext test) throws IOException {
         String[] arguments = command.replace("PORT", Integer.toString(port)).split(" ");
 

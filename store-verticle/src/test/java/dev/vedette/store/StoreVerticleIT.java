@@ -1,5 +1,8 @@
 package dev.vedette.store;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.bus.local.LocalCodec;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
@@ -38,8 +41,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Deploys a store alone. The tests are its clients, and take the replication verticle's place on the event bus. */
 @ExtendWith(VertxExtension.class)
@@ -49,7 +50,7 @@ class StoreVerticleIT {
     private static final NodeAddresses NODE = new NodeAddresses("test");
 
     private final int port = Ports.reserve();
-    
+
     private final Promise<Integer> exitStatus = Promise.promise();
     private Vertx vertx;
     private RedisAPI client;
@@ -58,7 +59,8 @@ class StoreVerticleIT {
     void deploy(Vertx vertx, VertxTestContext test, @TempDir Path directory) throws FatalConfigException {
         this.vertx = vertx;
         client = client("127.0.0.1:" + port);
-        ServerConfig config = ServerConfig.of(directory, "port " + port, "bind 127.0.0.1", "save \"\"", "busy-reply-threshold 50");
+        ServerConfig config =
+                ServerConfig.of(directory, "port " + port, "bind 127.0.0.1", "save \"\"", "busy-reply-threshold 50");
         NodeFacts facts = new NodeFacts("test", "vedette-server", "nio", 1, () -> "off");
         StoreVerticle store = new StoreVerticle(NODE, config, facts, new RecordingLog(), new ServerProcess() {
             @Override
@@ -89,7 +91,9 @@ class StoreVerticleIT {
     }
 
     private <T> Future<T> request(ToStore record) {
-        return vertx.eventBus().<T>request(NODE.store(), record, LocalCodec.OPTIONS).map(Message::body);
+        return vertx.eventBus()
+                .<T>request(NODE.store(), record, LocalCodec.OPTIONS)
+                .map(Message::body);
     }
 
     /** Waits for a reply, and returns its text or its error message. */
@@ -124,7 +128,8 @@ class StoreVerticleIT {
                 .compose(_ -> following)
                 .compose(follow -> {
                     for (long term : List.of(follow.term() - 1, follow.term())) {
-                        vertx.eventBus().send(NODE.store(), new ToStore.ApplyStream(term, increment), LocalCodec.OPTIONS);
+                        vertx.eventBus()
+                                .send(NODE.store(), new ToStore.ApplyStream(term, increment), LocalCodec.OPTIONS);
                     }
                     return request(new ToStore.ApplyMark(follow.term()));
                 })
@@ -157,13 +162,15 @@ class StoreVerticleIT {
 
     /** These execute few instructions, or loop in an error handler. */
     @ParameterizedTest
-    @ValueSource(strings = {
-        "xpcall(function() error('x') end, function() while true do end end)",
-        "local function f(n) if n > 0 then pcall(f, n - 1) pcall(f, n - 1) end end f(60)",
-        "while true do pcall(string.find, ('a'):rep(300), ('.-'):rep(20) .. 'b') end",
-        "loadstring(('a = ' .. ('a or '):rep(6e4) .. 'a '):rep(50))",
-        "local s = ('a'):rep(2e7) while true do s:upper() end",
-        "local s, t = ('a'):rep(1e6), {} for i = 1, 1e6 do t[i] = s end table.sort(t)"})
+    @ValueSource(
+            strings = {
+                "xpcall(function() error('x') end, function() while true do end end)",
+                "local function f(n) if n > 0 then pcall(f, n - 1) pcall(f, n - 1) end end f(60)",
+                "while true do pcall(string.find, ('a'):rep(300), ('.-'):rep(20) .. 'b') end",
+                "loadstring(('a = ' .. ('a or '):rep(6e4) .. 'a '):rep(50))",
+                "local s = ('a'):rep(2e7) while true do s:upper() end",
+                "local s, t = ('a'):rep(1e6), {} for i = 1, 1e6 do t[i] = s end table.sort(t)"
+            })
     void anotherClientCanKillAScript(String script) throws TimeoutException {
         RedisAPI other = client("127.0.0.1:" + port);
         assertEquals("PONG", text(other.ping(List.of())));
@@ -204,8 +211,12 @@ class StoreVerticleIT {
     void onlyWritesToAMigratingKeyWaitForAnUnresponsiveTarget() throws Exception {
         try (ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertEquals("OK", text(client.set(List.of("key", "old"))));
-            Future<Response> migration = client.migrate(arguments("127.0.0.1 " + target.getLocalPort() + " key 0 3000"));
-            Eventually.match("MIGRATE blocks", () -> text(client.info(List.of("clients"))), info -> info.contains("blocked_clients:1\r"));
+            Future<Response> migration =
+                    client.migrate(arguments("127.0.0.1 " + target.getLocalPort() + " key 0 3000"));
+            Eventually.match(
+                    "MIGRATE blocks",
+                    () -> text(client.info(List.of("clients"))),
+                    info -> info.contains("blocked_clients:1\r"));
 
             Future<Response> write = client.set(List.of("key", "new"));
             assertEquals("OK", text(client.set(List.of("another", "x"))));

@@ -1,5 +1,9 @@
 package dev.vedette.console;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.console.api.Role;
 import dev.vedette.testkit.Eventually;
@@ -30,9 +34,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Deploys a console. The tests take the place of nodes on the event bus, or observe real servers as their clients. */
 @ExtendWith(VertxExtension.class)

@@ -1,6 +1,5 @@
 package dev.vedette.console;
 
-import dev.vedette.testkit.RecordingLog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import dev.vedette.console.access.UsersFile;
 import dev.vedette.console.api.Role;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.RecordingLog;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;

@@ -13,13 +13,11 @@ import java.nio.file.Path;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs a deployment inside this JVM: replication, a failover, the old master's return, and a restart in the same
  * directory.
  */
-@Isolated("a process that another test spawns holds the sockets of this JVM for some milliseconds")
 class VedetteFamilyIT {
 
     @TempDir

@@ -249,11 +249,12 @@ final class RaftReplica implements CarrierRpc.Candidate {
             machine.syncTruncation();
             if (count > 0 && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
                 acknowledged.raise(request.getEntries(count - 1).getIndex());
-}
-// After a batch that starts at index 0, Ratis can report a commit index one past the end of the log.
-// The leader would send that index back, and checkForRollback would stop a healthy voter.
-long committed = Math.min(reply.getFollowerCommit(), division.getRaftLog().getLastCommittedIndex());
-return reply.toBuilder().setFollowerCommit(committed).build();
+            }
+            // After a batch that starts at index 0, Ratis can report a commit index one past the end of the log.
+            // The leader would send that index back, and checkForRollback would stop a healthy voter.
+            long committed =
+                    Math.min(reply.getFollowerCommit(), division.getRaftLog().getLastCommittedIndex());
+            return reply.toBuilder().setFollowerCommit(committed).build();
         }
     }
 

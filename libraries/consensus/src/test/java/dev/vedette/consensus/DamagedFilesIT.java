@@ -159,7 +159,8 @@ class DamagedFilesIT {
 
             group.call("a", member -> member.changeVoters(spare, null).otherwiseEmpty());
 
-            assertEquals(Role.FOLLOWER, group.status("b").role(), group.status("b").error());
+            assertEquals(
+                    Role.FOLLOWER, group.status("b").role(), group.status("b").error());
             group.awaitSlots("b", SlotSet.of(0, 0));
         }
     }

@@ -49,7 +49,7 @@ final class TestGroup implements AutoCloseable {
     private volatile long replyDelayMs;
     private volatile DirectorySync.Call fsync = Fsync::path;
     private volatile String losesNextAppendReply = "";
-private volatile String getsShortAppend = "";
+    private volatile String getsShortAppend = "";
 
     TestGroup(Path home) {
         this.home = home;
@@ -95,14 +95,16 @@ private volatile String getsShortAppend = "";
             return Future.failedFuture("connection refused");
         }
         Envelope envelope = Envelope.decode(request);
-AppendEntriesRequestProto append = append(envelope);
-if (to.equals(getsShortAppend) && append.getEntriesCount() > 1) {
-getsShortAppend = "";
-var shortened = append.toBuilder().clearEntries().addEntries(append.getEntries(0));
-Buffer payload = Buffer.buffer(shortened.build().toByteArray());
-return target.receive(new Envelope(envelope.kind(), envelope.toId(), envelope.groupId(), envelope.from(), payload).encode());
-}
-if (to.equals(losesNextAppendReply) && append.getEntriesCount() > 0) {
+        AppendEntriesRequestProto append = append(envelope);
+        if (to.equals(getsShortAppend) && append.getEntriesCount() > 1) {
+            getsShortAppend = "";
+            var shortened = append.toBuilder().clearEntries().addEntries(append.getEntries(0));
+            Buffer payload = Buffer.buffer(shortened.build().toByteArray());
+            return target.receive(
+                    new Envelope(envelope.kind(), envelope.toId(), envelope.groupId(), envelope.from(), payload)
+                            .encode());
+        }
+        if (to.equals(losesNextAppendReply) && append.getEntriesCount() > 0) {
             losesNextAppendReply = "";
             return target.receive(request).compose(reply -> Future.failedFuture("connection reset"));
         }

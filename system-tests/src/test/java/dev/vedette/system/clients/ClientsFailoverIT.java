@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
@@ -19,12 +20,11 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All client libraries write through a failover at once, and must resume automatically. */
-@Isolated("some seconds without an answer count as a failure here")
+@CpuHeavy
 class ClientsFailoverIT {
 
     private static final int SOME_WRITES = 50;

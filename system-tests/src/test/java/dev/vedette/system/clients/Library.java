@@ -8,8 +8,8 @@ import java.util.function.Consumer;
  */
 interface Library extends AutoCloseable {
 
-    /** The libraries' command and connect timeout. */
-    int PATIENCE_MILLIS = 2000;
+    /** The libraries' command and connect timeout. It covers a cold JVM's first TLS handshake, which is not retried. */
+    int PATIENCE_MILLIS = 10_000;
 
     /** Adds a number to a set, and waits for the master's reply. */
     void write(String key, long number) throws Exception;

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Servers that reply to PING, but cannot write or are slow. */
-@Isolated("compares the replicas' latencies")
+// The master ranks its replicas by measured latency, and the test asserts which one is slow.
+@Isolated("another test's load could make the healthy replica slow too")
 class HalfFailuresIT {
     @ParameterizedTest
     @EnumSource

@@ -3,6 +3,7 @@ package dev.vedette.system.jobs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Job queues with default settings survive planned failovers and a rolling restart. The long round adds Celery, which has no
  * cluster client, more failovers, and a cluster without a write quorum.
  */
-@Isolated
+@CpuHeavy
 class JobQueuesIT {
 
     private static final boolean LONG = Boolean.getBoolean("vedette.jobs.long");

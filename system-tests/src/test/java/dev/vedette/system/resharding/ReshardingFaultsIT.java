@@ -3,10 +3,8 @@ package dev.vedette.system.resharding;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The short round of {@link ReshardingFaults}: both masters crash before a migration's commit, and again after it. */
-@Isolated("two of three voters restart at once; starved ones need many elections")
 class ReshardingFaultsIT {
 
     @Test

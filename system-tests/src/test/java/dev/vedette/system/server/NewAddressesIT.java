@@ -20,10 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** All members restart at other loopback addresses, and only their names in a private hosts file lead to them. */
-@Isolated("all voters restart at once; starved ones need many elections")
 class NewAddressesIT {
 
     @TempDir

@@ -29,7 +29,7 @@ import redis.clients.jedis.RedisClusterClient;
  */
 record ClusterClient(String name, Setter set, Getter get, Runnable close) {
 
-    private static final int TIMEOUT_MILLIS = 5000;
+    private static final int TIMEOUT_MILLIS = 15_000;
 
     interface Setter {
         void call(String key, String value) throws Exception;

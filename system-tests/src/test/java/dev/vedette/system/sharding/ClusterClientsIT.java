@@ -5,6 +5,7 @@ import static dev.vedette.system.sharding.ShardedCluster.awaitAgreement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
@@ -15,10 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Four libraries write and verify through every change of a cluster's shape. No acknowledged write may be lost. */
-@Isolated("eight servers; a starved one would count as failed")
+@CpuHeavy
 class ClusterClientsIT {
 
     private final List<VerifyingWriter> writers = new ArrayList<>();
@@ -30,7 +30,7 @@ class ClusterClientsIT {
 
     @Test
     void clientsFollowAFailoverAndEveryMoveOfSlots(@TempDir Path directory) throws Exception {
-        try (ShardedCluster cluster = new ShardedCluster(directory, Maker.VEDETTE, "cluster-node-timeout 5000")) {
+        try (ShardedCluster cluster = new ShardedCluster(directory, Maker.VEDETTE)) {
             List<Node> nodes = new ArrayList<>(cluster.create(3, 1));
             Node seed = nodes.getFirst();
             writers.add(new VerifyingWriter(ClusterClient.jedis(seed.port())));
@@ -40,11 +40,13 @@ class ClusterClientsIT {
             writers.forEach(VerifyingWriter::awaitProgress);
 
             Node killed = nodes.get(1);
+            ShardedCluster.setNodeTimeout(nodes, 5000);
             killed.signal("KILL");
             killed.awaitExit();
             writers.forEach(VerifyingWriter::awaitProgress);
             killed.start();
             killed.awaitServing();
+            ShardedCluster.setNodeTimeout(nodes, 15_000);
             killed.awaitUp();
             writers.forEach(VerifyingWriter::awaitProgress);
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.Certificates;
+import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
 import dev.vedette.testkit.Node;
@@ -19,10 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The control plane of cluster mode, with real servers. */
-@Isolated("up to six servers; starved voters keep losing their leader")
+@CpuHeavy
 class ClusterFailoverIT {
 
     /** A key in slot 0. */
@@ -31,8 +31,7 @@ class ClusterFailoverIT {
     @Test
     void aKilledMasterIsReplacedAndTheClusterSurvivesAPlannedFailoverAndARestart(@TempDir Path home)
             throws IOException {
-        try (ShardedCluster cluster =
-                new ShardedCluster(home, Maker.VEDETTE, "cluster-node-timeout 5000", "appendonly yes")) {
+        try (ShardedCluster cluster = new ShardedCluster(home, Maker.VEDETTE, "appendonly yes")) {
             List<Node> nodes = cluster.create(3, 1);
             Node master = nodes.getFirst();
             Node replica = replicaOf(master, nodes);
@@ -44,6 +43,7 @@ class ClusterFailoverIT {
 
             try (TestClient subscriber = replica.connect()) {
                 subscriber.call("SUBSCRIBE", "news");
+                ShardedCluster.setNodeTimeout(nodes, 5000);
                 master.signal("KILL");
                 reply(nodes.get(1), "PUBLISH", "news", "before the failover");
                 assertEquals(

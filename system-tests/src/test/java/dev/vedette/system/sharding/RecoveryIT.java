@@ -23,10 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A power loss truncates the AOFs of the two current copies, while the third server has an intact but outdated one. */
-@Isolated("restarts the voters")
 class RecoveryIT {
     @TempDir
     Path home;

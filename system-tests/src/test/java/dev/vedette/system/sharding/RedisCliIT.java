@@ -19,12 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
 /** Takes one cluster through every change that {@code redis-cli --cluster} offers. */
-@Isolated("all voters restart at once; starved ones need many elections")
 class RedisCliIT {
 
     private static final int KEYS = 1000;

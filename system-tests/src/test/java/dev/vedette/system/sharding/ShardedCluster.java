@@ -78,6 +78,13 @@ final class ShardedCluster implements AutoCloseable {
         }
     }
 
+    /** Changes the failure timeout. Keep it short only while the test waits for a failover, not while JVMs start. */
+    static void setNodeTimeout(List<Node> nodes, int millis) {
+        for (Node node : nodes) {
+            TestClient.text(node.port(), "CONFIG", "SET", "cluster-node-timeout", Integer.toString(millis));
+        }
+    }
+
     static String address(Node node) {
         return "127.0.0.1:" + node.port();
     }

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.console.ConsoleOptions;
-import dev.vedette.testkit.RecordingLog;
 import dev.vedette.console.observe.DeploymentState;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.SeenEvent;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.RecordingLog;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import io.vertx.core.Context;

@@ -1,0 +1,16 @@
+package dev.vedette.testkit;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * Marks a class that runs six or more JVMs, or a deployment under constant load. Such classes run one at a time, beside
+ * lighter ones: on two cores they would only slow each other down, towards {@link Eventually#LIMIT}.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+@ResourceLock("cpu")
+public @interface CpuHeavy {}
