@@ -56,13 +56,17 @@ public final class DeclaredApi {
                 declared);
     }
 
-    /** Fails unless the declared API is kept, the rest is marked internal, and every public field is final. */
+    /**
+     * Fails unless the declared API is kept, the rest is marked internal, every public field is final, and only the adapters
+     * use Vert.x's internals.
+     */
     public void check() {
         assertSubset(declared, exposed, "Declared API is missing or marked internal; restore it:");
         assertSubset(
                 exposed,
                 declared,
                 "Mark these or their packages @ApiStatus.Internal, or list them in docs/reference/api:");
+        VertxInternalsRule.check(classes);
         fields().that()
                 .arePublic()
                 .should()

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.vertx.core.internal.ContextInternal;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -70,5 +72,20 @@ public class DeclaredApiTest {
                 Set.of(name + " type", name + " " + READ));
         String message = assertThrows(AssertionError.class, api::check).toString();
         assertTrue(message.contains("Mutable.count"), message);
+    }
+
+    @Test
+    void rejectsVertxInternalsOutsideTheAdapter() {
+        class Direct implements BooleanSupplier {
+            @Override
+            public boolean getAsBoolean() {
+                return ContextInternal.current() != null;
+            }
+        }
+        String message = assertThrows(
+                        AssertionError.class,
+                        () -> VertxInternalsRule.check(new ClassFileImporter().importClasses(Direct.class)))
+                .toString();
+        assertTrue(message.contains("ContextInternal.current()"), message);
     }
 }

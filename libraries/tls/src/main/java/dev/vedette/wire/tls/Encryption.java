@@ -1,5 +1,6 @@
 package dev.vedette.wire.tls;
 
+import dev.vedette.net.VertxInternals;
 import dev.vedette.wire.tls.TlsSettings.Identity;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -7,10 +8,10 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.PromiseNotifier;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.net.SocketAddress;
 import java.nio.file.Path;
@@ -166,9 +167,9 @@ public final class Encryption implements Reloadable {
         if (encryption == null) {
             return Future.succeededFuture(opened);
         }
-        ContextInternal context = ContextInternal.current();
-        Promise<NetSocket> encrypted = context == null ? Promise.promise() : context.promise();
-        Channel channel = ((NetSocketInternal) opened).channelHandlerContext().channel();
+        Context context = Vertx.currentContext();
+        Promise<NetSocket> encrypted = context == null ? Promise.promise() : VertxInternals.promise(context);
+        Channel channel = VertxInternals.channel(opened);
         opened.exceptionHandler(failure -> {}); // The future reports it.
         encryption.connect(channel, host, retries).addListener(handshake -> {
             if (handshake.isSuccess()) {
