@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Each round has every operation once, in seeded order. {@code make test} runs one round, and {@code make test-drill} more. */
-@Isolated("up to seven processes with TLS; a starved one would count as failed")
+// Like an operator, the drill sends most commands once, to the master that it has just looked up.
+@Isolated("another test's load could cause a failover or eject a slow replica in the middle of a procedure")
 @Needs({Need.REDIS, Need.BASH})
 class RunbookDrillIT {
 
