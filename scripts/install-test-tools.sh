@@ -65,7 +65,7 @@ from_conda() {
 from_conda redis redis-server=7.0 redis-server redis-sentinel redis-cli redis-benchmark redis-check-rdb redis-check-aof
 from_conda python python=3.11 python3
 from_conda node nodejs=20 node npm
-from_conda openssl openssl=3 openssl
+from_conda openssl openssl=3.0 openssl
 from_conda jdk17 openjdk=17
 for linter in flake8 mypy shellcheck actionlint; do
   from_conda $linter $linter $linter

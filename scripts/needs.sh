@@ -37,6 +37,9 @@ probe() {
       remedy="Redis 7.0 (7.0.12 or later), with its sentinel and tools. $tools"
       on_path redis-benchmark redis-check-rdb redis-check-aof \
         && [ "$(for name in server sentinel cli; do "redis-$name" --version; done | grep -c '[ =]7\.0\.1[2-9]')" = 3 ] ;;
+    patched_redis)
+      remedy="Redis 7.0 with Debian 12's security fixes for Lua and HyperLogLog. Install or upgrade that package."
+      grep -q lua-enable-deprecated-api "$(command -v redis-server)" && probe redis ;;
     python)
       remedy="Python 3.11 or later. $tools"
       python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' ;;
@@ -44,8 +47,8 @@ probe() {
       remedy="Node.js 20 or later, with npm. Install it, or run 'make tools' with micromamba on PATH."
       on_path npm && node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' ;;
     openssl)
-      remedy="The openssl command of OpenSSL 3. $tools"
-      openssl version | grep '^OpenSSL 3' ;;
+      remedy="The openssl command of OpenSSL 3.0 or 3.1; later ones differ in the certificates they issue. $tools"
+      openssl version | grep '^OpenSSL 3\.[01]\.' ;;
     jdk17)
       remedy="JDK 17. Set JAVA17_HOME, or run 'make tools' with micromamba on PATH."
       [ -x "${JAVA17_HOME:-/none}/bin/javac" ] ;;

@@ -23,6 +23,7 @@ public enum Need {
     NAMESPACES,
     NODE,
     OPENSSL,
+    PATCHED_REDIS,
     PROMTOOL,
     REDIS,
     TIME_SLICES,

@@ -2,6 +2,8 @@ package dev.vedette.store.transcript;
 
 import dev.vedette.syntax.Words;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
@@ -33,6 +35,7 @@ class TranscriptRedisIT {
     Path folder;
 
     @TestFactory
+    @Needs(Need.PATCHED_REDIS)
     Stream<DynamicTest> transcripts() throws IOException {
         return play("redis-server", folder, transcript -> transcript.servers().isEmpty());
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import java.nio.file.Path;
@@ -44,8 +45,10 @@ class ClientsFailoverIT {
             all.put("Vert.x-pool", sentinels -> VertxLibrary.pooled(sentinels.ports()));
             all.put("Vert.x-kept", sentinels -> VertxLibrary.kept(sentinels.ports()));
         }
-        all.put("ioredis-RESP3", IoredisLibrary::resp3);
-        all.put("ioredis-RESP2", IoredisLibrary::resp2);
+        if (Need.NODE.isMet()) {
+            all.put("ioredis-RESP3", IoredisLibrary::resp3);
+            all.put("ioredis-RESP2", IoredisLibrary::resp2);
+        }
         return all;
     }
 

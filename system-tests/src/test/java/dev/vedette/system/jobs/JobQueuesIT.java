@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
+import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.TestClient;
 import java.io.IOException;
@@ -47,7 +48,9 @@ class JobQueuesIT {
             deployment.start();
             deployment.awaitHealthy();
             queues.add(LettuceQueue.start(deployment));
-            queues.add(ScriptQueue.bullMq(deployment));
+            if (Need.NODE.isMet()) {
+                queues.add(ScriptQueue.bullMq(deployment));
+            }
             if (LONG && !deployment.isCluster()) {
                 queues.add(ScriptQueue.celery(deployment));
             }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Program;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Four libraries write and verify through every change of a cluster's shape. No acknowledged write may be lost. */
 @CpuHeavy
+@Needs({Need.REDIS, Need.NODE})
 class ClusterClientsIT {
 
     private final List<VerifyingWriter> writers = new ArrayList<>();
