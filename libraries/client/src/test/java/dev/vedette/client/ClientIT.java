@@ -1,17 +1,31 @@
 package dev.vedette.client;
 
+import static dev.vedette.client.ScriptedServer.WAIT_MILLIS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.vedette.syntax.ByteText;
+import dev.vedette.testkit.Certificates;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.tls.Encryption;
+import dev.vedette.wire.tls.TlsException;
+import dev.vedette.wire.tls.TlsSettings;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,24 +37,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static dev.vedette.client.ScriptedServer.WAIT_MILLIS;
-import dev.vedette.testkit.Certificates;
-import dev.vedette.wire.tls.TlsException;
-import dev.vedette.wire.tls.TlsSettings;
-import io.vertx.core.http.ClientAuth;
-import io.vertx.core.net.NetServerOptions;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
-import java.nio.file.StandardCopyOption;
-import org.junit.jupiter.api.function.Executable;
 
 @ExtendWith(VertxExtension.class)
 class ClientIT {
@@ -69,7 +70,11 @@ class ClientIT {
         Future<List<Reply>> replies = query(Login.NONE, List.of(List.of("Get"), List.of("renamed", "\0\377\r\n", "")));
         server.expect("Get").expect("renamed", "\0\377\r\n", "");
         server.write(ByteText.encode("-LOADING é\r\n") + "*4\r\n$2\r\n\0\377\r\n$-1\r\n:-7\r\n-ERR inner\r\n");
-        Reply array = Reply.Array.of(new Reply.Bulk(new byte[] {0, -1}), new Reply.Null(false), new Reply.Int(-7), new Reply.Error("ERR inner"));
+        Reply array = Reply.Array.of(
+                new Reply.Bulk(new byte[] {0, -1}),
+                new Reply.Null(false),
+                new Reply.Int(-7),
+                new Reply.Error("ERR inner"));
         assertEquals(List.of(new Reply.Error("LOADING é"), array), await(replies));
         server.expectEnd();
     }
@@ -78,17 +83,21 @@ class ClientIT {
     void aPushIsNoReplyAndResp3TypesAreKept() throws Exception {
         Future<List<Reply>> replies = query(Login.NONE, List.of(List.of("HELLO", "3")));
         server.expect("HELLO", "3").write(">1\r\n+invalidate\r\n%2\r\n:2\r\n~1\r\n+OK\r\n:1\r\n#t\r\n");
-        Reply map = new Reply.Map(List.of(new Reply.Int(2), new Reply.Set(List.of(OK)), new Reply.Int(1), new Reply.Bool(true)));
+        Reply map = new Reply.Map(
+                List.of(new Reply.Int(2), new Reply.Set(List.of(OK)), new Reply.Int(1), new Reply.Bool(true)));
         assertEquals(List.of(map), await(replies));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "true | WRONGPASS invalid | WRONGPASS invalid",
-        "true | ERR unknown command 'AUTH', with args beginning with: 'ann' 'p@:/%' | ERR unknown command 'AUTH'",
-        "false | ERR without any password configured | ERR without any password configured"
-    })
-    void aRejectedLoginSendsNoCommandAndHidesThePassword(boolean optional, String error, String message) throws Exception {
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "true | WRONGPASS invalid | WRONGPASS invalid",
+                "true | ERR unknown command 'AUTH', with args beginning with: 'ann' 'p@:/%' | ERR unknown command 'AUTH'",
+                "false | ERR without any password configured | ERR without any password configured"
+            })
+    void aRejectedLoginSendsNoCommandAndHidesThePassword(boolean optional, String error, String message)
+            throws Exception {
         Future<List<Reply>> replies = query(new Login("ann", "p@:/%", optional), List.of(List.of("FLUSHALL")));
         server.expect("AUTH", "ann", "p@:/%").write("-" + error + "\r\n");
         assertFails(message, () -> await(replies));
@@ -105,14 +114,17 @@ class ClientIT {
 
     @Test
     void anUnansweredLoginTimesOutAndCloses() throws IOException {
-        assertFails(server.endpoint() + ": timed out", () -> BlockingConnection.open(client, server.endpoint(), Login.ofText(null, "secret"), 50));
+        assertFails(
+                server.endpoint() + ": timed out",
+                () -> BlockingConnection.open(client, server.endpoint(), Login.ofText(null, "secret"), 50));
         server.expect("AUTH", "secret").expectEnd();
     }
 
     @Test
     void aTimeoutFailsQueuedCommandsToo() {
         List<byte[][]> commands = Collections.nCopies(Connection.IN_FLIGHT_MAX + 1, ByteText.bytes(List.of("PING")));
-        Future<Reply> last = connected(connection -> connection.within(1, connection.sendAll(commands).getLast()));
+        Future<Reply> last = connected(
+                connection -> connection.within(1, connection.sendAll(commands).getLast()));
         assertFails("timed out", () -> await(last));
     }
 
@@ -143,7 +155,9 @@ class ClientIT {
     void aPipelineMayExceedTheQueueOfTheLibrary() throws IOException {
         int count = 2 * Connection.IN_FLIGHT_MAX + 1;
         BlockingConnection connection = open();
-        connection.send(IntStream.range(0, count).mapToObj(i -> ByteText.bytes(List.of("GET", "k" + i))).toList());
+        connection.send(IntStream.range(0, count)
+                .mapToObj(i -> ByteText.bytes(List.of("GET", "k" + i)))
+                .toList());
         for (int i = 0; i < count; i++) {
             server.expect("GET", "k" + i).write(":" + i + "\r\n");
         }
@@ -172,16 +186,25 @@ class ClientIT {
     }
 
     @Test
-    void certificatesAreVerifiedAndRenewedForNewConnections(Vertx vertx, @TempDir Path ours, @TempDir Path theirs) throws Exception {
+    void certificatesAreVerifiedAndRenewedForNewConnections(Vertx vertx, @TempDir Path ours, @TempDir Path theirs)
+            throws Exception {
         Certificates old = Certificates.in(ours).issue("client");
         Certificates current = Certificates.in(theirs).issue("client").issue("server");
-        NetServerOptions tls = new NetServerOptions().setSsl(true).setClientAuth(ClientAuth.REQUIRED)
-                .setTrustOptions(new PemTrustOptions().addCertPath(current.authority().toString()))
-                .setKeyCertOptions(new PemKeyCertOptions().setCertPath(current.certificate("server").toString()).setKeyPath(current.key("server").toString()));
-        NetServer listener = await(vertx.createNetServer(tls).exceptionHandler(refused -> {})
-                .connectHandler(socket -> socket.handler(command -> socket.write("+OK\r\n"))).listen(0, "127.0.0.1"));
+        NetServerOptions tls = new NetServerOptions()
+                .setSsl(true)
+                .setClientAuth(ClientAuth.REQUIRED)
+                .setTrustOptions(
+                        new PemTrustOptions().addCertPath(current.authority().toString()))
+                .setKeyCertOptions(new PemKeyCertOptions()
+                        .setCertPath(current.certificate("server").toString())
+                        .setKeyPath(current.key("server").toString()));
+        NetServer listener = await(vertx.createNetServer(tls)
+                .exceptionHandler(refused -> {})
+                .connectHandler(socket -> socket.handler(command -> socket.write("+OK\r\n")))
+                .listen(0, "127.0.0.1"));
         Endpoint endpoint = Endpoint.of("localhost", listener.actualPort());
-        Encryption encryption = Encryption.ofClient(old.authority(), new TlsSettings.Identity(old.certificate("client"), old.key("client"), null));
+        Encryption encryption = Encryption.ofClient(
+                old.authority(), new TlsSettings.Identity(old.certificate("client"), old.key("client"), null));
         client = new Client(vertx, OPTIONS.withEncryption(() -> encryption));
         assertThrows(TlsException.class, () -> await(onEventLoop(() -> client.connect(endpoint))));
 
@@ -189,7 +212,10 @@ class ClientIT {
             Files.copy(theirs.resolve(file), ours.resolve(file), StandardCopyOption.REPLACE_EXISTING);
         }
         assertTrue(encryption.reload());
-        assertEquals(OK, BlockingConnection.open(client, endpoint, Login.NONE, WAIT_MILLIS).call("PING"));
+        assertEquals(
+                OK,
+                BlockingConnection.open(client, endpoint, Login.NONE, WAIT_MILLIS)
+                        .call("PING"));
         await(listener.close());
     }
 

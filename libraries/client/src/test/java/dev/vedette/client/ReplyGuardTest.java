@@ -1,5 +1,9 @@
 package dev.vedette.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.vertx.core.buffer.Buffer;
 import java.net.ProtocolException;
 import java.util.ArrayList;
@@ -8,9 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 class ReplyGuardTest {
 
     private final ReplyGuard guard = new ReplyGuard(new ReplyLimits(10, 100, 30));
@@ -18,9 +20,18 @@ class ReplyGuardTest {
     @Test
     void repliesAtTheLimitsAreSeparatedForEveryChunkSize() throws ProtocolException {
         List<String> replies = Stream.of(
-                        "+;", "-" + "e".repeat(28) + ";", "$-1;", "*-1;", "*0;", "$0;;", "$10;*1;$9;ab;",
-                        "*100;" + ":1;".repeat(100), "*1;".repeat(64) + ":1;", "*2;*1;*0;$1;a;",
-                        "%1;+k;~2;_;#t;", "*2;|1;+k;+v;,1.5;=5;txt:a;")
+                        "+;",
+                        "-" + "e".repeat(28) + ";",
+                        "$-1;",
+                        "*-1;",
+                        "*0;",
+                        "$0;;",
+                        "$10;*1;$9;ab;",
+                        "*100;" + ":1;".repeat(100),
+                        "*1;".repeat(64) + ":1;",
+                        "*2;*1;*0;$1;a;",
+                        "%1;+k;~2;_;#t;",
+                        "*2;|1;+k;+v;,1.5;=5;txt:a;")
                 .map(reply -> reply.replace(";", "\r\n"))
                 .toList();
         Buffer stream = Buffer.buffer(String.join("", replies));
@@ -54,7 +65,8 @@ class ReplyGuardTest {
         "$1;ab, 1, does not end in CRLF",
         "HTTP/1.1, 1, unknown reply type"
     })
-    void anInvalidReplyIsRefusedBeforeItsContentArrives(String start, int repeats, String problem) throws ProtocolException {
+    void anInvalidReplyIsRefusedBeforeItsContentArrives(String start, int repeats, String problem)
+            throws ProtocolException {
         guard.feed(Buffer.buffer(start.repeat(repeats).replace(";", "\r\n")));
         ProtocolException refusal = assertThrows(ProtocolException.class, guard::hasReply);
         assertTrue(refusal.toString().endsWith(problem), refusal.toString());

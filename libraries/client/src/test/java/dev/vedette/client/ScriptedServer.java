@@ -1,14 +1,15 @@
 package dev.vedette.client;
 
-import dev.vedette.syntax.ByteText;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.RespEncoder;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The server end of one loopback connection, driven by the test's thread. Text has one byte per char. */
 final class ScriptedServer implements AutoCloseable {
@@ -37,7 +38,8 @@ final class ScriptedServer implements AutoCloseable {
     /** Asserts that the next bytes are exactly this command. */
     ScriptedServer expect(String... command) throws IOException {
         byte[] expected = RespEncoder.command(ByteText.bytes(List.of(command))).getBytes();
-        assertEquals(ByteText.of(expected), ByteText.of(socket().getInputStream().readNBytes(expected.length)));
+        assertEquals(
+                ByteText.of(expected), ByteText.of(socket().getInputStream().readNBytes(expected.length)));
         return this;
     }
 

@@ -1,23 +1,24 @@
 package dev.vedette.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
+import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Redis;
-import io.vertx.redis.client.RedisOptions;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Shows why {@link RedisBinding} bypasses {@code Redis.connect}. If an upgrade breaks a test here, reconsider that class. */
 @ExtendWith(VertxExtension.class)
@@ -30,8 +31,13 @@ class StockClientIT {
     @BeforeEach
     void start(Vertx vertx) throws IOException {
         server = new ScriptedServer();
-        redis = Redis.createClient(vertx, new RedisOptions().setConnectionString("redis://" + server.endpoint())
-                .setProtocolNegotiation(false).setClientId(false).setMaxMultiLength(2));
+        redis = Redis.createClient(
+                vertx,
+                new RedisOptions()
+                        .setConnectionString("redis://" + server.endpoint())
+                        .setProtocolNegotiation(false)
+                        .setClientId(false)
+                        .setMaxMultiLength(2));
     }
 
     @AfterEach

@@ -1,8 +1,8 @@
 package dev.vedette.console.client;
 
+import dev.vedette.client.Connection;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
-import dev.vedette.console.observe.NodeLink;
 import dev.vedette.console.text.Message;
 import dev.vedette.info.InfoFields;
 import dev.vedette.syntax.ByteText;
@@ -21,9 +21,9 @@ public final class NodeSession {
 
     private final String id;
     private final Transport transport;
-    private final @Nullable NodeLink link;
+    private final @Nullable Connection link;
 
-    NodeSession(String id, Transport transport, @Nullable NodeLink link) {
+    NodeSession(String id, Transport transport, @Nullable Connection link) {
         this.id = id;
         this.transport = transport;
         this.link = link;
@@ -81,7 +81,7 @@ public final class NodeSession {
      * Returns the connection, for stateful commands such as SELECT. Throws a {@link Refusal} if the session uses the
      * event bus.
      */
-    public NodeLink connection() {
+    public Connection connection() {
         if (link == null) {
             throw new Refusal(502, Message.of("node.bus-only", "node", id));
         }

@@ -5,7 +5,7 @@ import dev.vedette.console.api.Refusal;
 import dev.vedette.console.observe.ClusterView;
 import dev.vedette.console.observe.FamilyGroup;
 import dev.vedette.console.observe.NodeCalls;
-import dev.vedette.console.observe.NodeLink;
+import dev.vedette.console.observe.NodeConnector;
 import dev.vedette.console.observe.NodeView;
 import dev.vedette.console.observe.ShardMap;
 import dev.vedette.console.settings.ConsoleCertificates;
@@ -14,11 +14,8 @@ import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.console.settings.NodeLogins;
 import dev.vedette.console.text.Message;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up nodes and opens sessions to them with the console's credentials.
@@ -36,12 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Nodes {
 
-    private static final int CONNECT_MILLIS = 2000;
     private static final int INPUT_BYTES_MAX = 32 << 20;
     private static final int BUS_REQUESTS_AT_ONCE = 16;
 
-    private final NetClient client;
-    private final @Nullable Encryption encryption;
+    private final NodeConnector connector;
     private final ConsoleSettings options;
     private final Supplier<ClusterView> cluster;
     private final NodeCalls calls;
@@ -52,8 +46,7 @@ public final class Nodes {
             ConsoleCertificates tls,
             Supplier<ClusterView> cluster,
             NodeCalls calls) {
-        this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
-        this.encryption = tls.nodes();
+        this.connector = new NodeConnector(vertx, tls);
         this.options = options;
         this.cluster = cluster;
         this.calls = calls;
@@ -153,16 +146,13 @@ public final class Nodes {
     }
 
     private Future<NodeSession> connect(String id, String address, NodeLogin login) {
-        Future<NodeLink> opening = NodeLink.open(client, encryption, address, login);
-        return inTime(opening)
+        return connector
+                .open(address, login, options.commandTimeoutMillis())
                 .map(link -> {
                     link.limitInput(INPUT_BYTES_MAX);
                     return new NodeSession(id, commands -> inTime(link.pipeline(commands)), link);
                 })
-                .recover(cause -> {
-                    opening.onSuccess(NodeLink::close);
-                    return Future.failedFuture(NodeSession.unreachable(id, cause));
-                });
+                .recover(cause -> Future.failedFuture(NodeSession.unreachable(id, cause)));
     }
 
     /** Checks the run ID. Behind NAT or on loopback, a member's announced address may lead to a different server. */

@@ -44,7 +44,7 @@ public final class NodeCalls {
 
     /** Decodes exactly one RESP reply. */
     private static Future<Reply> whole(Buffer raw) {
-        RespDecoder decoder = new RespDecoder(NodeLink.REPLY_BYTES_MAX, NodeLink.REPLY_PARTS_MAX);
+        RespDecoder decoder = new RespDecoder(NodeConnector.LIMITS.bulkBytes(), NodeConnector.LIMITS.elements());
         decoder.feed(raw);
         try {
             Reply reply = decoder.next();

@@ -1,16 +1,14 @@
 package dev.vedette.console.observe;
 
+import dev.vedette.client.Connection;
 import dev.vedette.console.settings.ConsoleCertificates;
 import dev.vedette.console.settings.ConsoleSettings;
 import dev.vedette.console.settings.NodeLogin;
 import dev.vedette.wire.bus.NodeStatus;
 import dev.vedette.wire.bus.SentinelEvent;
 import dev.vedette.wire.resp.Reply;
-import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,8 +35,6 @@ public final class NodePoller {
     /** After this timeout, the connection is closed and the next poll reconnects. */
     static final int ANSWER_TIMEOUT_MILLIS = 3000;
 
-    private static final int CONNECT_TIMEOUT_MILLIS = 2000;
-
     /** The longest interval for a server in quorum mode or cluster mode, whose health needs recent evidence of commits. */
     public static final int COMMIT_POLL_MILLIS = 1000;
 
@@ -51,10 +47,10 @@ public final class NodePoller {
         final String address;
 
         @Nullable
-        NodeLink link;
+        Connection link;
 
         @Nullable
-        NodeLink subscription;
+        Connection subscription;
 
         boolean busy;
         boolean ended;
@@ -77,7 +73,7 @@ public final class NodePoller {
         }
 
         /** A node that crashes closes its connections, so polling at once reveals the failure before the next interval. */
-        private void use(NodeLink fresh) {
+        private void use(Connection fresh) {
             link = fresh;
             fresh.ended().onComplete(closed -> {
                 if (mayPollEarly && !busy && fresh.equals(link)) {
@@ -92,13 +88,14 @@ public final class NodePoller {
                 return;
             }
             busy = true;
-            NodeLink open = link;
-            Future<NodeLink> ready = open != null && !open.isClosed()
+            Connection open = link;
+            Future<Connection> ready = open != null && !open.isClosed()
                     ? Future.succeededFuture(open)
-                    : NodeLink.open(client, encryption, address, login(address)).onSuccess(this::use);
-            ready.compose(used -> used.call(List.of("INFO", "everything")))
+                    : connector
+                            .open(address, login(address), ANSWER_TIMEOUT_MILLIS)
+                            .onSuccess(this::use);
+            ready.compose(used -> used.within(ANSWER_TIMEOUT_MILLIS, used.send(List.of("INFO", "everything"))))
                     .compose(NodePoller::unlessError)
-                    .timeout(ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                     .onComplete(done -> {
                         busy = false;
                         if (ended) {
@@ -135,31 +132,32 @@ public final class NodePoller {
             boolean sentinel = SENTINEL_MODE.matcher(info).find();
             onStatus.accept(new NodeStatus(
                     address, sentinel ? NodeStatus.SENTINEL : NodeStatus.SERVER, System.currentTimeMillis(), info));
-            NodeLink listening = subscription;
+            Connection listening = subscription;
             if (sentinel && (listening == null || listening.isClosed())) {
                 listen();
             }
         }
 
         private void listen() {
-            NodeLink used = link;
+            Connection used = link;
             if (used == null) {
                 return;
             }
-            used.call(List.of("SENTINEL", "MYID")).onSuccess(answer -> {
+            used.send(List.of("SENTINEL", "MYID")).onSuccess(answer -> {
                 if (!answer.isError()) {
                     sentinelId = text(answer);
                 }
             });
-            NodeLink.open(client, encryption, address, login(address))
+            connector
+                    .open(address, login(address), ANSWER_TIMEOUT_MILLIS)
                     .onSuccess(fresh -> {
                         if (ended) {
                             fresh.close();
                             return;
                         }
                         subscription = fresh;
-                        fresh.onUnasked(this::message);
-                        fresh.call(List.of("PSUBSCRIBE", "*"));
+                        fresh.onMessage(this::message);
+                        fresh.send(List.of("PSUBSCRIBE", "*"));
                     })
                     .onFailure(cause -> onProblem.accept(address, String.valueOf(cause.getMessage())));
         }
@@ -177,7 +175,7 @@ public final class NodePoller {
         }
 
         private void closeLink() {
-            NodeLink open = link;
+            Connection open = link;
             link = null;
             if (open != null) {
                 open.close();
@@ -187,7 +185,7 @@ public final class NodePoller {
         void close() {
             ended = true;
             closeLink();
-            NodeLink listening = subscription;
+            Connection listening = subscription;
             if (listening != null) {
                 listening.close();
             }
@@ -196,8 +194,7 @@ public final class NodePoller {
 
     private final Vertx vertx;
     private final ConsoleSettings options;
-    private final NetClient client;
-    private final @Nullable Encryption encryption;
+    private final NodeConnector connector;
     private final Consumer<NodeStatus> onStatus;
     private final Consumer<SentinelEvent> onEvent;
     private final BiConsumer<String, String> onProblem;
@@ -231,8 +228,7 @@ public final class NodePoller {
         this.onStatus = onStatus;
         this.onEvent = onEvent;
         this.onProblem = onProblem;
-        this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MILLIS));
-        this.encryption = tls.nodes();
+        this.connector = new NodeConnector(vertx, tls);
         Stream.of(options.nodes(), options.sentinels())
                 .flatMap(List::stream)
                 .distinct()
@@ -284,10 +280,11 @@ public final class NodePoller {
      * @param login the credentials; with an empty password, the console's own are used
      */
     public Future<Reply> run(String address, List<String> arguments, NodeLogin login) {
-        return NodeLink.open(client, encryption, address, login.password().isEmpty() ? login(address) : login)
-                .compose(link -> link.call(arguments)
-                        .timeout(options.commandTimeoutMillis(), TimeUnit.MILLISECONDS)
-                        .onComplete(done -> link.close()));
+        long timeoutMillis = options.commandTimeoutMillis();
+        return connector
+                .open(address, login.password().isEmpty() ? login(address) : login, timeoutMillis)
+                .compose(
+                        link -> link.within(timeoutMillis, link.send(arguments)).onComplete(done -> link.close()));
     }
 
     /** Runs a command on the polling connection; fails if there is none. */
@@ -296,7 +293,7 @@ public final class NodePoller {
                 .filter(probe -> probe.address.equals(address))
                 .flatMap(probe -> Stream.ofNullable(probe.link))
                 .findFirst()
-                .map(link -> link.call(arguments).timeout(ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
+                .map(link -> link.send(arguments).timeout(ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
                 .orElseGet(() -> Future.failedFuture(new IOException("not connected")));
     }
 
@@ -320,7 +317,7 @@ public final class NodePoller {
         timers.forEach(vertx::cancelTimer);
         probes.forEach(Probe::close);
         pollAdditionally(List.of());
-        return client.close();
+        return connector.close();
     }
 
     private static String text(Reply answer) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +87,9 @@ public final class PauseProbe {
     /** Returns whether a client address in MONITOR output belongs to one of the probes. */
     public boolean isProbe(String address) {
         return targets.values().stream()
-                .anyMatch(target -> target.session != null
-                        && target.session.connection().localAddress().equals(address));
+                .flatMap(target -> Stream.ofNullable(target.session))
+                .map(session -> session.connection().localAddress())
+                .anyMatch(local -> address.equals(local.hostAddress() + ":" + local.port()));
     }
 
     private void probe(NodeView master, Target target) {

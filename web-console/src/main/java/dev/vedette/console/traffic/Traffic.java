@@ -1,5 +1,6 @@
 package dev.vedette.console.traffic;
 
+import dev.vedette.client.Connection;
 import dev.vedette.console.api.ApiRequest;
 import dev.vedette.console.api.Refusal;
 import dev.vedette.console.api.Role;
@@ -8,7 +9,6 @@ import dev.vedette.console.client.Escapes;
 import dev.vedette.console.client.NodeSession;
 import dev.vedette.console.client.Nodes;
 import dev.vedette.console.client.ReplyFields;
-import dev.vedette.console.observe.NodeLink;
 import dev.vedette.console.text.Message;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.wire.resp.Reply;
@@ -156,12 +156,12 @@ public final class Traffic {
     private Future<String> listen(
             ApiRequest request, NodeSession node, List<String> command, Runnable begun, Predicate<Reply> wantsMore) {
         long seconds = request.number("seconds", 10, 1, SECONDS_MAX);
-        NodeLink link = node.connection();
+        Connection link = node.connection();
         if (listeners == LISTENERS_MAX) {
             throw new Refusal(429, Message.of("traffic.too-many"));
         }
         Promise<String> end = Promise.promise();
-        link.onUnasked(message -> {
+        link.onMessage(message -> {
             if (!end.future().isComplete() && !wantsMore.test(message)) {
                 end.tryComplete("full");
             }
