@@ -1,5 +1,6 @@
 package dev.vedette.sentinel;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Persisted;
@@ -14,7 +15,6 @@ import java.util.function.Consumer;
  */
 final class RuntimeState {
 
-    private static final int RUN_ID_BYTES = 20;
     private static final long NANOS_PER_MS = 1_000_000;
 
     private final long originNanos = System.nanoTime();
@@ -30,14 +30,9 @@ final class RuntimeState {
         this.settings = config.settings();
         this.rules = announcing(Rules.defaults(config.announcedPort()), settings, config.announcedPort());
         String id = settings.myId();
-        this.state = Persisted.fresh(id == null ? newId() : id);
+        this.state = Persisted.fresh(id == null ? RandomId.next() : id);
     }
 
-    private static String newId() {
-        byte[] id = new byte[RUN_ID_BYTES];
-        new SecureRandom().nextBytes(id);
-        return HexFormat.of().formatHex(id);
-    }
 
     private static Rules announcing(Rules rules, SentinelSettings settings, int port) {
         return rules.announcing(

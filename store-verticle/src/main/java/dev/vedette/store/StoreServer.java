@@ -1,5 +1,6 @@
 package dev.vedette.store;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.acl.AclCommands;
 import dev.vedette.commands.CommandCommands;
 import dev.vedette.commands.CommandTable;
@@ -160,7 +161,7 @@ public final class StoreServer {
         ChangeStream changes = new ChangeStream(environment::changed);
         ServerClock clock =
                 new ServerClock(keyspace, environment::nowMillis, environment::dataClockOffsetMillis, environment);
-        instance = new Instance(config, keyspace, log, clock, ReplicationState.newReplid());
+        instance = new Instance(config, keyspace, log, clock, RandomId.next());
         commandLogs = CommandLogs.of(config);
         latency = new LatencyMonitor(instance);
         clients = new ClientState(instance);

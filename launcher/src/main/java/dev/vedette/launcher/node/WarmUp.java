@@ -1,5 +1,6 @@
 package dev.vedette.launcher.node;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.machine.ProcessLimits;
 import dev.vedette.socket.Frame;
@@ -121,9 +122,7 @@ final class WarmUp {
         this.aof = aof;
         this.directory = directory;
         log.writeTo(directory.resolve("log"));
-        byte[] secret = new byte[20];
-        new SecureRandom().nextBytes(secret);
-        this.password = HexFormat.of().formatHex(secret);
+        this.password = RandomId.next();
         this.vertx = NodeVertx.start(1, log);
     }
 

@@ -1,5 +1,6 @@
 package dev.vedette.replication.primary;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore.SnapshotTarget;
@@ -39,7 +40,6 @@ final class SyncSnapshot {
         }
     }
 
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     /** A snapshot chunk that is being written to the replicas. */
     static final class Chunk {
@@ -73,9 +73,7 @@ final class SyncSnapshot {
         this.id = id;
         this.target = target;
         this.contents = contents;
-        byte[] random = new byte[20];
-        RANDOM.nextBytes(random);
-        this.mark = HexFormat.of().formatHex(random);
+        this.mark = RandomId.next();
     }
 
     /** Records the snapshot point that the store reported. */

@@ -1,5 +1,6 @@
 package dev.vedette.replication.replica;
 
+import dev.vedette.syntax.RandomId;
 import static dev.vedette.replication.node.NodeServices.reason;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
@@ -73,7 +74,6 @@ final class MasterLink implements FullSync.Link {
         void failoverAnswered();
     }
 
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final NodeServices node;
     private final ReplicationConfig config;
@@ -337,7 +337,7 @@ final class MasterLink implements FullSync.Link {
             case Handshake.Step.OldSync old -> {
                 bareSync = true;
                 socket.send(old.bytes());
-                startSync(randomReplid(), 0); // SYNC provides no replication ID, so generate one
+                startSync(RandomId.next(), 0); // SYNC provides no replication ID, so generate one
             }
             case Handshake.Step.Retry retry -> end(new Ending.NoLink());
         }
@@ -458,11 +458,6 @@ final class MasterLink implements FullSync.Link {
         }
     }
 
-    private static String randomReplid() {
-        byte[] random = new byte[20];
-        RANDOM.nextBytes(random);
-        return HexFormat.of().formatHex(random);
-    }
 
     // ------------------------------------------------------------------ the stream
 

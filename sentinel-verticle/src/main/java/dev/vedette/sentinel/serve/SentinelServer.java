@@ -1,5 +1,6 @@
 package dev.vedette.sentinel.serve;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.acl.Acl;
 import dev.vedette.acl.AclCommands;
 import dev.vedette.acl.AclException;
@@ -93,7 +94,7 @@ public final class SentinelServer {
         this.server = new ServerFamily(
                 context,
                 access,
-                new ServerFamily.Facts(executable, configFile, version, ServerFamily.newRunId(), access.nowMs()),
+                new ServerFamily.Facts(executable, configFile, version, RandomId.next(), access.nowMs()),
                 encryption);
         table.add(List.of(
                 server.commands(),

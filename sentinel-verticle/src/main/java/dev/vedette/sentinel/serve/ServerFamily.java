@@ -60,12 +60,6 @@ final class ServerFamily {
         this.encryption = encryption;
     }
 
-    /** Returns a random run ID of 40 hexadecimal digits. */
-    static String newRunId() {
-        byte[] id = new byte[20];
-        new SecureRandom().nextBytes(id);
-        return HexFormat.of().formatHex(id);
-    }
 
     List<SentinelCommand> commands() {
         return List.of(

@@ -1,5 +1,6 @@
 package dev.vedette.store.load;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.controller.agent.ControlAgent;
@@ -119,7 +120,7 @@ public final class DatasetLoader {
     /** Keeps the offset of an AOF that a power loss has truncated, because failovers compare it. A new ID rules out a partial resync. */
     private void restoreEstimate(StoredPosition.@Nullable Point estimate) {
         if (estimate != null && !estimate.localWrites()) {
-            roles.restore(ReplicationState.newReplid(), estimate.offset(), false, new byte[0]);
+            roles.restore(RandomId.next(), estimate.offset(), false, new byte[0]);
             roles.abandonHistory(); // leaves a master no previous ID to revert to
             position = new Store.Loaded(estimate.replid(), estimate.offset(), true, false);
         }

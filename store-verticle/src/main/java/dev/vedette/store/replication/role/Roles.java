@@ -1,5 +1,6 @@
 package dev.vedette.store.replication.role;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
@@ -114,7 +115,7 @@ public final class Roles {
             replication().renew();
         } else if (instance.config.master() == null) {
             // Replicas up to this offset can resume. A new ID keeps replicas that are further ahead from doing so.
-            replication().restore(ReplicationState.newReplid(), replid, offset + 1);
+            replication().restore(RandomId.next(), replid, offset + 1);
         } else {
             replication().restore(replid, StreamIdentity.NO_REPLID, -1);
         }
@@ -264,7 +265,7 @@ public final class Roles {
                             + " New replication ID is " + state.replid());
             return;
         }
-        state.shift(dataset.changes.offset(), ReplicationState.newReplid());
+        state.shift(dataset.changes.offset(), RandomId.next());
         instance.log.log(
                 Level.WARNING,
                 "Setting secondary replication ID to " + state.replid2() + ", valid up to offset: "

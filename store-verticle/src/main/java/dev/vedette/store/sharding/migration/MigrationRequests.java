@@ -1,5 +1,6 @@
 package dev.vedette.store.sharding.migration;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.state.change.ReplicationState;
@@ -95,7 +96,7 @@ final class MigrationRequests {
     }
 
     private static Migration migration(Shard source, Shard target, SlotSet slots) {
-        return new Migration(ReplicationState.newReplid(), source.id(), target.id(), slots);
+        return new Migration(RandomId.next(), source.id(), target.id(), slots);
     }
 
     private static Shard owner(ClusterMap map, SlotSet slots, String severalOwners) throws Invalid {

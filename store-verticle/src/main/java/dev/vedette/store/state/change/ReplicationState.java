@@ -1,5 +1,6 @@
 package dev.vedette.store.state.change;
 
+import dev.vedette.syntax.RandomId;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore.BacklogState;
 import dev.vedette.bus.local.ToStore.LinkState;
@@ -22,12 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicationState {
 
-    /** Created once, because a promotion needs a new ID even when clients have used up all file descriptors. */
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private static final MasterLink NO_LINK = new MasterLink(0, LinkState.CONNECT, 0, 0, 0, null);
 
-    private String replid = newReplid();
+    private String replid = RandomId.next();
     private String replid2 = StreamIdentity.NO_REPLID;
     private long secondOffset = -1;
     private long term;
@@ -54,12 +53,6 @@ public final class ReplicationState {
     private SyncCounts countedBefore = counted;
     private final Map<Long, ReplicaProgress> replicas = new LinkedHashMap<>();
 
-    /** Returns a new replication ID: 40 random hexadecimal characters. */
-    public static String newReplid() {
-        byte[] random = new byte[20];
-        RANDOM.nextBytes(random);
-        return HexFormat.of().formatHex(random);
-    }
 
     // ------------------------------------------------------------------ identity
 
@@ -85,7 +78,7 @@ public final class ReplicationState {
 
     /** Starts a new replication history and forgets the old IDs. */
     public void renew() {
-        replid = newReplid();
+        replid = RandomId.next();
         replid2 = StreamIdentity.NO_REPLID;
         secondOffset = -1;
     }
@@ -100,7 +93,7 @@ public final class ReplicationState {
     /** Leaves the master's history at the offset, because one of its commands could not be applied. */
     public void reject(String command, long offset) {
         rejectedCommand = command;
-        shift(offset, newReplid());
+        shift(offset, RandomId.next());
     }
 
     public void keepStream() {
