@@ -1,13 +1,11 @@
 package dev.vedette.sentinel;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.sentinel.config.SentinelSettings;
 import dev.vedette.sentinel.decide.Persisted;
 import dev.vedette.sentinel.decide.Rules;
 import dev.vedette.sentinel.decide.State;
-import java.security.SecureRandom;
-import java.util.HexFormat;
+import dev.vedette.syntax.RandomId;
 import java.util.function.Consumer;
 
 /**
@@ -32,7 +30,6 @@ final class RuntimeState {
         String id = settings.myId();
         this.state = Persisted.fresh(id == null ? RandomId.next() : id);
     }
-
 
     private static Rules announcing(Rules rules, SentinelSettings settings, int port) {
         return rules.announcing(

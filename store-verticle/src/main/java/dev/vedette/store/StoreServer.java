@@ -1,6 +1,5 @@
 package dev.vedette.store;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.acl.AclCommands;
 import dev.vedette.commands.CommandCommands;
 import dev.vedette.commands.CommandTable;
@@ -89,6 +88,7 @@ import dev.vedette.store.state.stats.CommandLogs;
 import dev.vedette.store.state.stats.LatencyMonitor;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.store.type.DataTypes;
+import dev.vedette.syntax.RandomId;
 import io.vertx.core.Context;
 import java.util.List;
 import java.util.concurrent.Executor;

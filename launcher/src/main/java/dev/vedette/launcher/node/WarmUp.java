@@ -1,12 +1,12 @@
 package dev.vedette.launcher.node;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.machine.ProcessLimits;
 import dev.vedette.socket.Frame;
 import dev.vedette.socket.RawConnection;
 import dev.vedette.store.config.FatalConfigException;
 import dev.vedette.store.config.ServerConfig;
+import dev.vedette.syntax.RandomId;
 import dev.vedette.syntax.Words;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,10 +16,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;

@@ -1,6 +1,7 @@
 package dev.vedette.consensus;
 
 import static dev.vedette.consensus.TestGroup.addSlot;
+import static dev.vedette.consensus.TestGroup.others;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,9 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,16 +34,11 @@ class ConsensusMemberIT {
     /** {@code make test-control-plane} raises this to 100,000. */
     private static final int CHANGES = Integer.getInteger("vedette.raft.changes", 8_000);
 
-    private TestGroup group;
+    @AutoClose
+    private final TestGroup group;
 
-    @BeforeEach
-    void create(@TempDir Path home) {
+    ConsensusMemberIT(@TempDir Path home) {
         group = new TestGroup(home);
-    }
-
-    @AfterEach
-    void close() {
-        group.close();
     }
 
     private static void assertFails(String message, Executable call) {
@@ -53,15 +47,11 @@ class ConsensusMemberIT {
         assertTrue(actual.contains(message), actual);
     }
 
-    private static String[] others(String name) {
-        return Stream.of("a", "b", "c").filter(other -> !other.equals(name)).toArray(String[]::new);
-    }
-
     @Test
     void commitsThroughAnyVoterAndSurvivesAnIsolatedLeaderAndARestart() {
         group.found("a", "b", "c");
         String leader = group.leader("a", "b", "c");
-        String follower = others(leader)[0];
+        String follower = others(leader).getFirst();
         group.commit(follower, addSlot(0));
         assertEquals(
                 "Slot 0 is already busy",

@@ -7,21 +7,15 @@ import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
 
 class RatisLogIT extends LogContract {
-    private TestGroup group;
+    @AutoClose
+    private final TestGroup group;
 
-    @BeforeEach
-    void create(@TempDir Path home) {
+    RatisLogIT(@TempDir Path home) {
         group = new TestGroup(home);
-    }
-
-    @AfterEach
-    void close() {
-        group.close();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.vedette.consensus;
 
 import static dev.vedette.consensus.TestGroup.addSlot;
+import static dev.vedette.consensus.TestGroup.others;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,16 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,27 +25,22 @@ class SlowVotersIT {
 
     private static final String ON_APPEND = "RaftServerImpl.appendEntries";
 
-    private TestGroup group;
+    @AutoClose
+    private final TestGroup group;
 
-    @BeforeEach
-    void create(@TempDir Path home) {
+    SlowVotersIT(@TempDir Path home) {
         group = new TestGroup(home);
     }
 
     @AfterEach
-    void close() {
+    void removeInjection() {
         CodeInjectionForTesting.remove(ON_APPEND);
-        group.close();
     }
 
     private static boolean blockFor(long millis) {
         return new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, millis, TimeUnit.MILLISECONDS)
                 .join();
-    }
-
-    private static List<String> others(String name) {
-        return Stream.of("a", "b", "c").filter(other -> !other.equals(name)).toList();
     }
 
     @Test

@@ -65,6 +65,11 @@ final class TestGroup implements AutoCloseable {
                 1);
     }
 
+    /** Returns the other two of the members a, b and c. */
+    static List<String> others(String name) {
+        return Stream.of("a", "b", "c").filter(other -> !other.equals(name)).toList();
+    }
+
     static MapChange addSlot(int slot) {
         return new MapChange.AddSlots(SHARD, SlotSet.of(slot, slot));
     }

@@ -1,15 +1,13 @@
 package dev.vedette.replication.primary;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.bus.local.SnapshotContents;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore.SnapshotTarget;
+import dev.vedette.syntax.RandomId;
 import io.netty.buffer.ByteBuf;
-import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.List;
 
 /** One snapshot of the dataset for a full sync. */
@@ -39,7 +37,6 @@ final class SyncSnapshot {
             return next;
         }
     }
-
 
     /** A snapshot chunk that is being written to the replicas. */
     static final class Chunk {

@@ -1,6 +1,5 @@
 package dev.vedette.replication.replica;
 
-import dev.vedette.syntax.RandomId;
 import static dev.vedette.replication.node.NodeServices.reason;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
@@ -11,12 +10,11 @@ import dev.vedette.bus.local.ToStore;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.controller.agent.CopyIdentity;
 import dev.vedette.replication.node.NodeServices;
+import dev.vedette.syntax.RandomId;
 import dev.vedette.wire.bus.ReplicationConfig;
 import dev.vedette.wire.resp.LineReader;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +71,6 @@ final class MasterLink implements FullSync.Link {
         /** Called when the reply to PSYNC FAILOVER has arrived. */
         void failoverAnswered();
     }
-
 
     private final NodeServices node;
     private final ReplicationConfig config;
@@ -457,7 +454,6 @@ final class MasterLink implements FullSync.Link {
             end(new Ending.LoadFailed(line));
         }
     }
-
 
     // ------------------------------------------------------------------ the stream
 

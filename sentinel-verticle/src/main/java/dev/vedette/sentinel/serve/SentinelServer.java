@@ -1,6 +1,5 @@
 package dev.vedette.sentinel.serve;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.acl.Acl;
 import dev.vedette.acl.AclCommands;
 import dev.vedette.acl.AclException;
@@ -17,6 +16,7 @@ import dev.vedette.net.VertxInternals;
 import dev.vedette.sentinel.config.SentinelConfig;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Glob;
+import dev.vedette.syntax.RandomId;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.resp.CommandDecoder;
 import dev.vedette.wire.resp.Reply;

@@ -25,9 +25,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -59,7 +57,6 @@ final class ServerFamily {
         this.facts = facts;
         this.encryption = encryption;
     }
-
 
     List<SentinelCommand> commands() {
         return List.of(

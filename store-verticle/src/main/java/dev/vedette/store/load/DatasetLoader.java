@@ -1,6 +1,5 @@
 package dev.vedette.store.load;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.bus.local.ToStore.LinkState;
 import dev.vedette.commands.CommandTable;
 import dev.vedette.controller.agent.ControlAgent;
@@ -19,10 +18,10 @@ import dev.vedette.store.persistence.snapshot.ReplicationPoint;
 import dev.vedette.store.persistence.snapshot.SnapshotEnvironment;
 import dev.vedette.store.replication.role.Roles;
 import dev.vedette.store.replication.sync.MasterConnection;
-import dev.vedette.store.state.change.ReplicationState;
 import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
+import dev.vedette.syntax.RandomId;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -1,10 +1,7 @@
 package dev.vedette.wire.rdb;
 
 import com.ning.compress.BufferRecycler;
-import com.ning.compress.lzf.ChunkDecoder;
 import com.ning.compress.lzf.LZFChunk;
-import com.ning.compress.lzf.LZFException;
-import com.ning.compress.lzf.impl.VanillaChunkDecoder;
 import com.ning.compress.lzf.impl.VanillaChunkEncoder;
 import java.util.Arrays;
 
@@ -19,7 +16,6 @@ final class Lzf extends VanillaChunkEncoder {
 
     /** The maximum expansion ratio: a 3-byte back-reference produces at most 264 bytes. */
     static final int EXPANSION_MAX = 88;
-
 
     Lzf() {
         // With the thread's recycled hash table, two DUMPs of one value could differ.
@@ -39,20 +35,20 @@ final class Lzf extends VanillaChunkEncoder {
                 : tryCompress(in, offset, offset + length, out, 0);
     }
 
-/**
- * Decompresses a range of {@code in}. Returns false unless it is valid and produces exactly {@code outLength} bytes.
- *
- * <pre>
- *   000LLLLL                     L+1 literal bytes follow                  (L 0..31)
- *   LLLooooo oooooooo            copy L+2 bytes from o+1 bytes back        (L 1..6)
- *   111ooooo LLLLLLLL oooooooo   copy L+9 bytes from o+1 bytes back        (L 0..255)
- * </pre>
- *
- * <p>The safe decoder of compress-lzf 1.2.1 would slow down start-up and full syncs. On JSON text of 100 bytes, 4 KiB and
- * 1 MiB, it decoded 28, 40 and 34 % fewer bytes per CPU second (best of 7 rounds of 2 MiB, after a warm-up). {@code DEBUG
- * RELOAD NOSAVE} of 10,000 such values of 4 KiB took 163 ms instead of 128 ms (medians of 7 alternating rounds). Both were
- * measured with JDK 25 on two busy cores.
- */
+    /**
+     * Decompresses a range of {@code in}. Returns false unless it is valid and produces exactly {@code outLength} bytes.
+     *
+     * <pre>
+     *   000LLLLL                     L+1 literal bytes follow                  (L 0..31)
+     *   LLLooooo oooooooo            copy L+2 bytes from o+1 bytes back        (L 1..6)
+     *   111ooooo LLLLLLLL oooooooo   copy L+9 bytes from o+1 bytes back        (L 0..255)
+     * </pre>
+     *
+     * <p>The safe decoder of compress-lzf 1.2.1 would slow down start-up and full syncs. On JSON text of 100 bytes, 4 KiB and
+     * 1 MiB, it decoded 28, 40 and 34 % fewer bytes per CPU second (best of 7 rounds of 2 MiB, after a warm-up). {@code DEBUG
+     * RELOAD NOSAVE} of 10,000 such values of 4 KiB took 163 ms instead of 128 ms (medians of 7 alternating rounds). Both were
+     * measured with JDK 25 on two busy cores.
+     */
     static boolean decompress(byte[] in, int inFrom, int inTo, byte[] out, int outLength) {
         int at = inFrom;
         int written = 0;
@@ -95,5 +91,4 @@ final class Lzf extends VanillaChunkEncoder {
         }
         return written == outLength;
     }
-
 }

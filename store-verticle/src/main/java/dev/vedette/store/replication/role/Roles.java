@@ -1,6 +1,5 @@
 package dev.vedette.store.replication.role;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.bus.local.ReplicaSocket;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToReplication;
@@ -12,6 +11,7 @@ import dev.vedette.store.state.client.ClientState;
 import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.syntax.RandomId;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;

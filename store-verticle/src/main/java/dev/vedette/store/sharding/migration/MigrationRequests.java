@@ -1,9 +1,8 @@
 package dev.vedette.store.sharding.migration;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
-import dev.vedette.store.state.change.ReplicationState;
+import dev.vedette.syntax.RandomId;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Migration;
 import dev.vedette.topology.Shard;

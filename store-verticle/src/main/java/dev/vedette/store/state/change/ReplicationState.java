@@ -1,6 +1,5 @@
 package dev.vedette.store.state.change;
 
-import dev.vedette.syntax.RandomId;
 import dev.vedette.bus.local.StreamIdentity;
 import dev.vedette.bus.local.ToStore.BacklogState;
 import dev.vedette.bus.local.ToStore.LinkState;
@@ -9,9 +8,8 @@ import dev.vedette.bus.local.ToStore.MasterLink;
 import dev.vedette.bus.local.ToStore.ReplicaProgress;
 import dev.vedette.bus.local.ToStore.ReplicaStatus;
 import dev.vedette.bus.local.ToStore.SyncCounts;
+import dev.vedette.syntax.RandomId;
 import io.vertx.core.net.NetSocket;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * with their offsets. The store decides the role; the replication verticle reports the rest.
  */
 public final class ReplicationState {
-
 
     private static final MasterLink NO_LINK = new MasterLink(0, LinkState.CONNECT, 0, 0, 0, null);
 
@@ -52,7 +49,6 @@ public final class ReplicationState {
     private SyncCounts counted = new SyncCounts(0, 0, 0);
     private SyncCounts countedBefore = counted;
     private final Map<Long, ReplicaProgress> replicas = new LinkedHashMap<>();
-
 
     // ------------------------------------------------------------------ identity
 
