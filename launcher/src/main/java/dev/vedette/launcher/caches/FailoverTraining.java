@@ -1,6 +1,6 @@
 package dev.vedette.launcher.caches;
 
-import dev.vedette.wire.resp.Reply;
+import dev.vedette.socket.Frame;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -78,10 +78,8 @@ record FailoverTraining(List<Integer> sentinels) {
 
     /** Returns the first value of a field in the reply to a SENTINEL subcommand, or "" if there is none. */
     private static String field(int sentinel, String subcommand, String name) throws IOException {
-        List<Reply> reply =
-                TrainingClient.call(sentinel, "SENTINEL", subcommand, MASTER).elements();
-        List<Reply> fields = !reply.isEmpty() && reply.getFirst() instanceof Reply.Array first ? first.values() : reply;
-        int at = fields.indexOf(Reply.Bulk.of(name));
-        return at < 0 ? "" : String.valueOf(fields.get(at + 1).text());
+        Frame reply = TrainingClient.call(sentinel, "SENTINEL", subcommand, MASTER);
+        boolean isList = !subcommand.equals("MASTER") && !reply.elements().isEmpty();
+        return (isList ? reply.elements().getFirst() : reply).field(name);
     }
 }

@@ -1,14 +1,8 @@
 package dev.vedette.launcher.caches;
 
-import dev.vedette.client.BlockingConnection;
-import dev.vedette.client.Client;
-import dev.vedette.client.ClientOptions;
-import dev.vedette.client.Endpoint;
-import dev.vedette.client.Login;
-import dev.vedette.launcher.node.NodeVertx;
+import dev.vedette.socket.Frame;
+import dev.vedette.socket.RawConnection;
 import dev.vedette.syntax.ByteText;
-import dev.vedette.wire.resp.Reply;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -28,11 +22,6 @@ final class TrainingClient {
 
     /** The number of keys that {@code DEBUG POPULATE} creates and {@link #work} accesses. */
     static final int WORK_KEYS = 200_000;
-
-    /** Lives as long as the {@code vedette caches} process. */
-    private static final Client CLIENT =
-            new Client(Vertx.vertx(NodeVertx.options(1).setUseDaemonThread(true)), ClientOptions.connectingWithin((int)
-                    TIMEOUT.toMillis()));
 
     private TrainingClient() {}
 
@@ -116,32 +105,28 @@ final class TrainingClient {
     private static boolean trySend(int port, String... commands) throws IOException {
         List<String> withPing =
                 Stream.concat(Stream.of(commands), Stream.of("PING")).toList();
-        try (BlockingConnection connection = connect(port)) {
+        try (RawConnection connection = RawConnection.loopback(port, TIMEOUT)) {
             return pipeline(connection, withPing).stream()
-                    .noneMatch(reply -> reply instanceof Reply.Error(String error) && error.startsWith("LOADING"));
+                    .noneMatch(reply -> reply.text().startsWith("LOADING"));
         }
     }
 
-    static Reply call(int port, String... command) throws IOException {
-        try (BlockingConnection connection = connect(port)) {
+    static Frame call(int port, String... command) throws IOException {
+        try (RawConnection connection = RawConnection.loopback(port, TIMEOUT)) {
             return connection.call(command);
         }
     }
 
     static String info(int port, String section) throws IOException {
-        return String.valueOf(call(port, "INFO", section).text());
-    }
-
-    private static BlockingConnection connect(int port) throws IOException {
-        return BlockingConnection.open(CLIENT, Endpoint.of("127.0.0.1", port), Login.NONE, TIMEOUT.toMillis());
+        return call(port, "INFO", section).text();
     }
 
     /** Sends commands whose arguments are separated by spaces, and returns their replies. */
-    private static List<Reply> pipeline(BlockingConnection connection, List<String> commands) throws IOException {
-        connection.send(commands.stream()
-                .map(command -> ByteText.bytes(List.of(ByteText.encode(command).split(" "))))
+    private static List<Frame> pipeline(RawConnection connection, List<String> commands) throws IOException {
+        connection.sendAll(commands.stream()
+                .map(command -> List.of(ByteText.encode(command).split(" ")))
                 .toList());
-        List<Reply> replies = new ArrayList<>();
+        List<Frame> replies = new ArrayList<>();
         while (replies.size() < commands.size()) {
             replies.add(connection.reply());
         }
@@ -184,7 +169,7 @@ final class TrainingClient {
     }
 
     private static void work(int port, int batches, Supplier<String> commands) throws IOException {
-        try (BlockingConnection connection = connect(port)) {
+        try (RawConnection connection = RawConnection.loopback(port, TIMEOUT)) {
             for (int i = 0; i < batches; i++) {
                 pipeline(
                         connection,

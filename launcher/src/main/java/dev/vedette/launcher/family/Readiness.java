@@ -132,9 +132,9 @@ final class Readiness {
         return plan.sentinelNodes().stream()
                 .allMatch(node -> ask(node, "SENTINEL MASTER " + FamilyPlan.MASTER_NAME)
                         .filter(master ->
-                                field(master, "num-other-sentinels").equals(Integer.toString(plan.sentinels() - 1))
-                                        && field(master, "num-slaves").equals(Integer.toString(plan.replicas()))
-                                        && field(master, "flags").equals("master"))
+                                master.field("num-other-sentinels").equals(Integer.toString(plan.sentinels() - 1))
+                                        && master.field("num-slaves").equals(Integer.toString(plan.replicas()))
+                                        && master.field("flags").equals("master"))
                         .isPresent());
     }
 
@@ -145,11 +145,6 @@ final class Readiness {
         } catch (IOException notYet) {
             return Optional.empty();
         }
-    }
-
-    private static String field(Frame fields, String name) {
-        int at = fields.elements().stream().map(Frame::text).toList().indexOf(name);
-        return at < 0 ? "" : fields.textAt(at + 1);
     }
 
     /** Returns true if the console gets status directly from every node, not just through other nodes' reports. */

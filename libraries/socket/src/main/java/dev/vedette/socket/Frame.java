@@ -108,4 +108,14 @@ public record Frame(char type, String text, List<Frame> elements) {
     public String textAt(int index) {
         return index < elements.size() ? elements.get(index).text : "";
     }
+
+    /** Returns a value from alternating names and values, or an empty string if there is none. */
+    public String field(String name) {
+        for (int i = 0; i < elements.size(); i += 2) {
+            if (textAt(i).equals(name)) {
+                return textAt(i + 1);
+            }
+        }
+        return "";
+    }
 }
