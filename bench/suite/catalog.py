@@ -52,7 +52,7 @@ BENCHMARKS = {
     "first-calls": Benchmark("first_calls.py", "Latency of each command's first call; 5 min", (), writes_page=True),
     "console": Benchmark("console.py", "Browser CPU for a console tab with 50 servers; 4 min", ()),
     "embedded": Benchmark("embedded.py", "Cost of a JUnit class, beside jedis-mock and embedded-redis; 3 min", ()),
-    "micro": Benchmark("Micro", "JMH microbenchmarks of the store; takes --only REGEXP and JMH's options; 5 min", ()),
+    "micro": Benchmark("Micro", "JMH microbenchmarks of whole commands; takes --only REGEXP and JMH's options; 2 min", ()),
     "overwrites": Benchmark("Churn", "String storage after overwrites and deletes; takes KEYS OPERATIONS; 2 min", ()),
 }
 

@@ -25,10 +25,7 @@ public final class Micro {
                 Arrays.stream(arguments).filter(word -> !word.isEmpty()).toArray(String[]::new);
         CommandLineOptions options = new CommandLineOptions(given);
         OptionsBuilder builder = new OptionsBuilder();
-        builder.parent(options).addProfiler(GCProfiler.class).verbosity(VerboseMode.SILENT);
-        if (options.getIncludes().isEmpty()) {
-            builder.include("dev\\.vedette\\.");
-        }
-        new Runner(builder.build(), new MicroTable(System.out)).run();
+        builder.parent(options).addProfiler(GCProfiler.class);
+        new Runner(builder.build()).run();
     }
 }

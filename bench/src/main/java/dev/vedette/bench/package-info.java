@@ -1,5 +1,5 @@
 /**
- * Benchmarks: JMH microbenchmarks of store components ({@link dev.vedette.bench.Micro}) and a latency load generator
+ * Benchmarks: JMH microbenchmarks of whole commands ({@link dev.vedette.bench.Micro}) and a latency load generator
  * for a running server ({@link dev.vedette.bench.Load}).
  *
  * <p>Input: the other modules' classes, or a server's port. Output: measurements. No module depends on this one, and it

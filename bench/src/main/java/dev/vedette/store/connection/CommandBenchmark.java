@@ -1,6 +1,12 @@
 package dev.vedette.store.connection;
 
-import dev.vedette.bench.MicroBenchmark;
+import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import java.util.concurrent.TimeUnit;
 import dev.vedette.bench.Names;
 import dev.vedette.bus.local.ToReplication;
 import dev.vedette.store.ServerEnvironment;
@@ -31,10 +37,16 @@ import org.openjdk.jmh.annotations.State;
  * for collections) and 64 commands per event-loop iteration. Runs with the change stream closed (no replica and no AOF)
  * and open.
  *
- * <p>{@code make bench-micro ONLY=CommandBenchmark}
+ * <p>{@code make bench-micro} runs short rounds, which show allocation and large slowdowns. For differences of a few
+ * percent, add {@code ARGS="-f 5 -i 10"}.
  */
 @State(Scope.Thread)
-public class CommandBenchmark extends MicroBenchmark {
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Fork(1)
+@Warmup(iterations = 2, time = 300, timeUnit = TimeUnit.MILLISECONDS)
+@Measurement(iterations = 3, time = 300, timeUnit = TimeUnit.MILLISECONDS)
+public class CommandBenchmark  {
 
     private static final int BATCHES = 64;
     private static final int BATCH = 64;
