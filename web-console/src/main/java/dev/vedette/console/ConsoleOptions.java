@@ -191,46 +191,28 @@ public record ConsoleOptions(
     }
 
     /** A mutable copy of the components, used by the {@code with} methods. */
-    private static final class Draft {
-        String host;
-        int port;
-        boolean readOnly;
-        List<String> nodes;
-        String nodeUser;
-        String nodePassword;
-        List<String> allowedHosts;
-        int pollMillis;
-        int silentAfterMillis;
-        int commandTimeoutMillis;
-        Logins logins;
-        List<String> sentinels;
-        String historyFile;
-        AccessOptions access;
-        List<String> webhooks;
-        List<Path> outboundCaFiles;
+    private final class Draft {
+        String host = host();
+        int port = port();
+        boolean readOnly = readOnly();
+        List<String> nodes = nodes();
+        String nodeUser = nodeUser();
+        String nodePassword = nodePassword();
+        List<String> allowedHosts = allowedHosts();
+        int pollMillis = pollMillis();
+        int silentAfterMillis = silentAfterMillis();
+        int commandTimeoutMillis = commandTimeoutMillis();
+        Logins logins = logins();
+        List<String> sentinels = sentinels();
+        String historyFile = historyFile();
+        AccessOptions access = access();
+        List<String> webhooks = webhooks();
+        List<Path> outboundCaFiles = outboundCaFiles();
 
-        Draft(ConsoleOptions from) {
-            host = from.host;
-            port = from.port;
-            readOnly = from.readOnly;
-            nodes = from.nodes;
-            nodeUser = from.nodeUser;
-            nodePassword = from.nodePassword;
-            allowedHosts = from.allowedHosts;
-            pollMillis = from.pollMillis;
-            silentAfterMillis = from.silentAfterMillis;
-            commandTimeoutMillis = from.commandTimeoutMillis;
-            logins = from.logins;
-            sentinels = from.sentinels;
-            historyFile = from.historyFile;
-            access = from.access;
-            webhooks = from.webhooks;
-            outboundCaFiles = from.outboundCaFiles;
-        }
     }
 
     private ConsoleOptions with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         change.accept(draft);
         return new ConsoleOptions(
                 draft.host,

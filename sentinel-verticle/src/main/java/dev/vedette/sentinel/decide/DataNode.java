@@ -106,47 +106,31 @@ public record DataNode(
     }
 
     private DataNode with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         change.accept(draft);
         return draft.done();
     }
 
     /** Mutable builder for modified copies of this record. */
-    private static final class Draft {
-        Address address;
-        Link link;
-        DownState health;
+    private final class Draft {
+        Address address = address();
+        Link link = link();
+        DownState health = health();
 
         @Nullable
-        String runId;
+        String runId = runId();
 
-        Role role;
-        long roleSinceMs;
-        long infoMs;
-        long infoAskedMs;
-        long helloMs;
-        long helloAskedMs;
-        boolean scriptKillSent;
-        DatasetSummary contents;
-        Persistence persistence;
-        long savedMs;
+        Role role = role();
+        long roleSinceMs = roleSinceMs();
+        long infoMs = infoMs();
+        long infoAskedMs = infoAskedMs();
+        long helloMs = helloMs();
+        long helloAskedMs = helloAskedMs();
+        boolean scriptKillSent = scriptKillSent();
+        DatasetSummary contents = contents();
+        Persistence persistence = persistence();
+        long savedMs = savedMs();
 
-        Draft(DataNode from) {
-            address = from.address;
-            link = from.link;
-            health = from.health;
-            runId = from.runId;
-            role = from.role;
-            roleSinceMs = from.roleSinceMs;
-            infoMs = from.infoMs;
-            infoAskedMs = from.infoAskedMs;
-            helloMs = from.helloMs;
-            helloAskedMs = from.helloAskedMs;
-            scriptKillSent = from.scriptKillSent;
-            contents = from.contents;
-            persistence = from.persistence;
-            savedMs = from.savedMs;
-        }
 
         DataNode done() {
             return new DataNode(

@@ -87,20 +87,7 @@ public record Failover(
     }
 
     static Failover start(long epoch, boolean forced, int attempts, long nowMs) {
-        return new Failover(
-                State.WAIT_START,
-                epoch,
-                nowMs,
-                nowMs,
-                forced,
-                false,
-                null,
-                NEVER,
-                attempts,
-                NEVER,
-                HandOver.NOT_ASKED,
-                false,
-                null);
+        return NONE.to(State.WAIT_START, nowMs).with(d -> { d.epoch = epoch; d.startedMs = nowMs; d.forced = forced; d.attempts = attempts; });
     }
 
     Failover to(State next, long nowMs) {
@@ -149,64 +136,36 @@ public record Failover(
 
     /** Returns the aborted state; the next attempt may start at {@code nextMs}. */
     Failover aborted(long nextMs, int lost, long nowMs) {
-        return new Failover(
-                State.NONE,
-                epoch,
-                startedMs,
-                nowMs,
-                false,
-                false,
-                null,
-                nextMs,
-                lost,
-                NEVER,
-                HandOver.NOT_ASKED,
-                false,
-                blockedReasons);
+        return NONE.with(d -> { d.epoch = epoch; d.startedMs = startedMs; d.stateSinceMs = nowMs; d.notBeforeMs = nextMs; d.attempts = lost; d.blockedReasons = blockedReasons; });
     }
 
     private Failover with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         change.accept(draft);
         return draft.done();
     }
 
     /** Mutable builder for modified copies of this record. */
-    private static final class Draft {
-        State state;
-        long epoch;
-        long startedMs;
-        long stateSinceMs;
-        boolean forced;
-        boolean coordinated;
+    private final class Draft {
+        State state = state();
+        long epoch = epoch();
+        long startedMs = startedMs();
+        long stateSinceMs = stateSinceMs();
+        boolean forced = forced();
+        boolean coordinated = coordinated();
 
         @Nullable
-        Address promoted;
+        Address promoted = promoted();
 
-        long notBeforeMs;
-        int attempts;
-        long orderedMs;
-        HandOver handOver;
-        boolean delayLogged;
+        long notBeforeMs = notBeforeMs();
+        int attempts = attempts();
+        long orderedMs = orderedMs();
+        HandOver handOver = handOver();
+        boolean delayLogged = delayLogged();
 
         @Nullable
-        String blockedReasons;
+        String blockedReasons = blockedReasons();
 
-        Draft(Failover from) {
-            state = from.state;
-            epoch = from.epoch;
-            startedMs = from.startedMs;
-            stateSinceMs = from.stateSinceMs;
-            forced = from.forced;
-            coordinated = from.coordinated;
-            promoted = from.promoted;
-            notBeforeMs = from.notBeforeMs;
-            attempts = from.attempts;
-            orderedMs = from.orderedMs;
-            handOver = from.handOver;
-            delayLogged = from.delayLogged;
-            blockedReasons = from.blockedReasons;
-        }
 
         Failover done() {
             return new Failover(

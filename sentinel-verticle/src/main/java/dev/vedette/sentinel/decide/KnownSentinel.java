@@ -102,52 +102,35 @@ public record KnownSentinel(
     }
 
     private KnownSentinel with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         change.accept(draft);
         return draft.done();
     }
 
     /** Mutable builder for modified copies of this record. */
-    private static final class Draft {
-        String runId;
-        Address address;
-        DownState health;
-        long heardMs;
-        long heardCurrentEpoch;
-        long heardConfigEpoch;
+    private final class Draft {
+        String runId = runId();
+        Address address = address();
+        DownState health = health();
+        long heardMs = heardMs();
+        long heardCurrentEpoch = heardCurrentEpoch();
+        long heardConfigEpoch = heardConfigEpoch();
 
         @Nullable
-        Address heardAddress;
+        Address heardAddress = heardAddress();
 
-        long helloMs;
-        long helloAskedMs;
-        boolean masterDown;
-        long answeredMs;
-        long askedMs;
+        long helloMs = helloMs();
+        long helloAskedMs = helloAskedMs();
+        boolean masterDown = masterDown();
+        long answeredMs = answeredMs();
+        long askedMs = askedMs();
 
         @Nullable
-        String votedLeader;
+        String votedLeader = votedLeader();
 
-        long votedEpoch;
-        long votedMs;
+        long votedEpoch = votedEpoch();
+        long votedMs = votedMs();
 
-        Draft(KnownSentinel from) {
-            runId = from.runId;
-            address = from.address;
-            health = from.health;
-            heardMs = from.heardMs;
-            heardCurrentEpoch = from.heardCurrentEpoch;
-            heardConfigEpoch = from.heardConfigEpoch;
-            heardAddress = from.heardAddress;
-            helloMs = from.helloMs;
-            helloAskedMs = from.helloAskedMs;
-            masterDown = from.masterDown;
-            answeredMs = from.answeredMs;
-            askedMs = from.askedMs;
-            votedLeader = from.votedLeader;
-            votedEpoch = from.votedEpoch;
-            votedMs = from.votedMs;
-        }
 
         KnownSentinel done() {
             return new KnownSentinel(

@@ -168,42 +168,28 @@ public record Link(
     }
 
     private Link with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         change.accept(draft);
         return draft.done();
     }
 
     /** Mutable builder for modified copies of this record. */
-    private static final class Draft {
-        ConnectionState command;
-        long commandSinceMs;
-        ConnectionState pubsub;
-        long pubsubSinceMs;
-        long pubsubHeardMs;
-        long reconnectMs;
-        long unansweredPingMs;
-        long pingMs;
-        long pongMs;
+    private final class Draft {
+        ConnectionState command = command();
+        long commandSinceMs = commandSinceMs();
+        ConnectionState pubsub = pubsub();
+        long pubsubSinceMs = pubsubSinceMs();
+        long pubsubHeardMs = pubsubHeardMs();
+        long reconnectMs = reconnectMs();
+        long unansweredPingMs = unansweredPingMs();
+        long pingMs = pingMs();
+        long pongMs = pongMs();
 
-        Event.@Nullable Pong pingError;
+        Event.@Nullable Pong pingError = pingError();
 
-        long availableMs;
-        long goneMs;
+        long availableMs = availableMs();
+        long goneMs = goneMs();
 
-        Draft(Link from) {
-            command = from.command;
-            commandSinceMs = from.commandSinceMs;
-            pubsub = from.pubsub;
-            pubsubSinceMs = from.pubsubSinceMs;
-            pubsubHeardMs = from.pubsubHeardMs;
-            reconnectMs = from.reconnectMs;
-            unansweredPingMs = from.unansweredPingMs;
-            pingMs = from.pingMs;
-            pongMs = from.pongMs;
-            pingError = from.pingError;
-            availableMs = from.availableMs;
-            goneMs = from.goneMs;
-        }
 
         Link done() {
             return new Link(

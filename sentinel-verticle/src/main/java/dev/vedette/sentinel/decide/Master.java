@@ -172,52 +172,36 @@ public record Master(
     }
 
     private Master with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         change.accept(draft);
         return draft.done();
     }
 
     /** Mutable builder for modified copies of this record. */
-    private static final class Draft {
-        final String name;
-        MasterSettings settings;
-        DataNode node;
-        long configEpoch;
-        Vote vote;
-        DownState down;
-        long rebootSinceMs;
-        Roster<Address, Replica> replicas;
-        Roster<String, KnownSentinel> sentinels;
-        Failover failover;
+    private final class Draft {
+        final String name = name();
+        MasterSettings settings = settings();
+        DataNode node = node();
+        long configEpoch = configEpoch();
+        Vote vote = vote();
+        DownState down = down();
+        long rebootSinceMs = rebootSinceMs();
+        Roster<Address, Replica> replicas = replicas();
+        Roster<String, KnownSentinel> sentinels = sentinels();
+        Failover failover = failover();
 
         @Nullable
-        Address deposed;
+        Address deposed = deposed();
 
         @Nullable
-        MasterRestart restart;
+        MasterRestart restart = restart();
 
         @Nullable
-        PreviousFailover previousFailover;
+        PreviousFailover previousFailover = previousFailover();
 
         @Nullable
-        QuorumView quorum;
+        QuorumView quorum = quorum();
 
-        Draft(Master from) {
-            name = from.name;
-            settings = from.settings;
-            node = from.node;
-            configEpoch = from.configEpoch;
-            vote = from.vote;
-            down = from.down;
-            rebootSinceMs = from.rebootSinceMs;
-            replicas = from.replicas;
-            sentinels = from.sentinels;
-            failover = from.failover;
-            deposed = from.deposed;
-            restart = from.restart;
-            previousFailover = from.previousFailover;
-            quorum = from.quorum;
-        }
 
         Master done() {
             return new Master(

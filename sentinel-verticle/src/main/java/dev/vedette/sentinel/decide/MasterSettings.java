@@ -85,49 +85,35 @@ public record MasterSettings(
     }
 
     private MasterSettings with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         change.accept(draft);
         return draft.done();
     }
 
     /** Mutable builder for modified copies of this record. */
-    private static final class Draft {
-        int quorum;
-        long downAfterMs;
-        long failoverTimeoutMs;
-        int parallelSyncs;
-        long rebootDownAfterMs;
-        long hintMs;
-        boolean failoverEmptied;
+    private final class Draft {
+        int quorum = quorum();
+        long downAfterMs = downAfterMs();
+        long failoverTimeoutMs = failoverTimeoutMs();
+        int parallelSyncs = parallelSyncs();
+        long rebootDownAfterMs = rebootDownAfterMs();
+        long hintMs = hintMs();
+        boolean failoverEmptied = failoverEmptied();
 
         @Nullable
-        String notificationScript;
+        String notificationScript = notificationScript();
 
         @Nullable
-        String clientReconfigScript;
+        String clientReconfigScript = clientReconfigScript();
 
         @Nullable
-        String authUser;
+        String authUser = authUser();
 
         @Nullable
-        String authPass;
+        String authPass = authPass();
 
-        Map<String, String> renamedCommands;
+        Map<String, String> renamedCommands = renamedCommands();
 
-        Draft(MasterSettings from) {
-            quorum = from.quorum;
-            downAfterMs = from.downAfterMs;
-            failoverTimeoutMs = from.failoverTimeoutMs;
-            parallelSyncs = from.parallelSyncs;
-            rebootDownAfterMs = from.rebootDownAfterMs;
-            hintMs = from.hintMs;
-            failoverEmptied = from.failoverEmptied;
-            notificationScript = from.notificationScript;
-            clientReconfigScript = from.clientReconfigScript;
-            authUser = from.authUser;
-            authPass = from.authPass;
-            renamedCommands = from.renamedCommands;
-        }
 
         MasterSettings done() {
             return new MasterSettings(

@@ -77,36 +77,25 @@ public record State(
     }
 
     private State with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
+        Draft draft = new Draft();
         change.accept(draft);
         return draft.done();
     }
 
     /** Mutable builder for modified copies of this record. */
-    private static final class Draft {
-        final String myId;
-        long currentEpoch;
-        Roster<String, Master> masters;
-        Roster<String, Peer> peers;
-        boolean tilt;
-        long tiltSinceMs;
-        long tickMs;
-        Set<SimulatedFailure> simulatedFailures;
+    private final class Draft {
+        final String myId = myId();
+        long currentEpoch = currentEpoch();
+        Roster<String, Master> masters = masters();
+        Roster<String, Peer> peers = peers();
+        boolean tilt = tilt();
+        long tiltSinceMs = tiltSinceMs();
+        long tickMs = tickMs();
+        Set<SimulatedFailure> simulatedFailures = simulatedFailures();
 
         @Nullable
-        String unsaved;
+        String unsaved = unsaved();
 
-        Draft(State from) {
-            myId = from.myId;
-            currentEpoch = from.currentEpoch;
-            masters = from.masters;
-            peers = from.peers;
-            tilt = from.tilt;
-            tiltSinceMs = from.tiltSinceMs;
-            tickMs = from.tickMs;
-            simulatedFailures = from.simulatedFailures;
-            unsaved = from.unsaved;
-        }
 
         State done() {
             return new State(myId, currentEpoch, masters, peers, tilt, tiltSinceMs, tickMs, simulatedFailures, unsaved);
