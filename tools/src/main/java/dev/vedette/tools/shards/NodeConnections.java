@@ -51,10 +51,6 @@ final class NodeConnections implements AutoCloseable {
     private final PrintWriter out;
     private final Map<NodeAddress, BlockingConnection> connections = new HashMap<>();
 
-    /** Waits without output. */
-    NodeConnections(CredentialOptions access) throws ToolException {
-        this(access, new PrintWriter(Writer.nullWriter()));
-    }
 
     /** @param out receives the reasons for long waits */
     NodeConnections(CredentialOptions access, PrintWriter out) throws ToolException {

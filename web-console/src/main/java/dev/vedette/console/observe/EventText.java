@@ -8,11 +8,10 @@ package dev.vedette.console.observe;
  * @param instance ID ({@code host:port}) of the event's instance; may be empty
  * @param master the master name; may be empty
  * @param masterAddress ID of the master
- * @param more the further arguments
  */
-record EventText(String kind, String instance, String master, String masterAddress, String more) {
+record EventText(String kind, String instance, String master, String masterAddress) {
 
-    private static final EventText OTHER = new EventText("", "", "", "", "");
+    private static final EventText OTHER = new EventText("", "", "", "");
 
     static EventText parse(String text) {
         String[] words = text.strip().split("\\s+");
@@ -21,23 +20,16 @@ record EventText(String kind, String instance, String master, String masterAddre
         }
         String instance = NodeId.of(words[2], words[3]);
         if (words[0].equals("master")) {
-            return new EventText("master", instance, words[1], instance, rest(words, 4));
+            return new EventText("master", instance, words[1], instance);
         }
         if (words.length >= 8 && words[4].equals("@")) {
-            return new EventText(words[0], instance, words[5], NodeId.of(words[6], words[7]), rest(words, 8));
+            return new EventText(words[0], instance, words[5], NodeId.of(words[6], words[7]));
         }
-        return new EventText(words[0], instance, "", "", rest(words, 4));
+        return new EventText(words[0], instance, "", "");
     }
 
     private static boolean isKind(String word) {
         return word.equals("master") || word.equals("slave") || word.equals("sentinel");
     }
 
-    private static String rest(String[] words, int from) {
-        StringBuilder rest = new StringBuilder();
-        for (int i = from; i < words.length; i++) {
-            rest.append(i == from ? "" : " ").append(words[i]);
-        }
-        return rest.toString();
-    }
 }

@@ -201,8 +201,4 @@ public final class TransferDecoder {
         return readBytes;
     }
 
-    /** Returns true if an EOF mark ends the transfer. */
-    boolean marked() {
-        return mark.length > 0;
-    }
 }
