@@ -208,7 +208,6 @@ public record ConsoleOptions(
         AccessOptions access = access();
         List<String> webhooks = webhooks();
         List<Path> outboundCaFiles = outboundCaFiles();
-
     }
 
     private ConsoleOptions with(Consumer<Draft> change) {

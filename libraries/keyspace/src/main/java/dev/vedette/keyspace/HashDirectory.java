@@ -5,6 +5,9 @@ import java.util.Arrays;
 /** Operations on the directory of an extendible hash table: 2^depth references, indexed by the top bits of a hash. */
 public final class HashDirectory {
 
+    /** Cursors omit this many low hash bits, which keeps them positive and short. */
+    public static final int CURSOR_SHIFT = 16;
+
     private HashDirectory() {}
 
     /** Returns the directory index for the hash. */
@@ -23,5 +26,17 @@ public final class HashDirectory {
             doubled[i] = directory[i / 2];
         }
         return doubled;
+    }
+
+    /**
+     * Returns the hash at which a scan step from the hash {@code from} ends, or 0 at the end of the table. The hash range of the
+     * segment, which has the given depth and number of entries, is split into parts of about {@code count} entries each.
+     */
+    public static long scanEnd(long from, int depth, long entries, long count) {
+        int bits = depth;
+        for (long share = entries; share > count && bits < 64 - CURSOR_SHIFT; share >>= 1) {
+            bits++;
+        }
+        return bits == 0 ? 0 : ((from >>> 64 - bits) + 1) << 64 - bits;
     }
 }

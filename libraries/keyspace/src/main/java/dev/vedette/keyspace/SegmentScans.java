@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentScans {
 
-    /** The number of low hash bits that a cursor omits. */
-    static final int CURSOR_SHIFT = 16;
-
     private SegmentScans() {}
 
     /** Returns the distinct segments in hash prefix order. */
@@ -45,21 +42,11 @@ final class SegmentScans {
 
     /** See {@link Database#scan}. */
     static long scan(Segment[] directory, int depth, long cursor, long count, Consumer<Object> action) {
-        long from = cursor << CURSOR_SHIFT;
+        long from = cursor << HashDirectory.CURSOR_SHIFT;
         long visited = 0;
         do {
             Segment segment = directory[HashDirectory.index(from, depth)];
-            int bits = segment.depth;
-            long share = segment.used;
-            // Split the segment's hash range into parts of about `count` entries each.
-            while (share > count && bits < 64 - CURSOR_SHIFT) {
-                bits++;
-                share >>= 1;
-            }
-            long next = bits == 0 ? 0 : ((from >>> 64 - bits) + 1) << 64 - bits;
-            if (bits > 0 && from >>> 64 - bits == -1L >>> 64 - bits) {
-                next = 0;
-            }
+            long next = HashDirectory.scanEnd(from, segment.depth, segment.used, count);
             for (int slot = 0; slot < segment.slotCount(); slot++) {
                 if (segment.isUsed(slot)) {
                     long hash = segment.hash(slot);
@@ -71,7 +58,7 @@ final class SegmentScans {
             }
             from = next;
         } while (from != 0 && visited < count);
-        return from >>> CURSOR_SHIFT;
+        return from >>> HashDirectory.CURSOR_SHIFT;
     }
 
     /** See {@link Database#random}. The database must not be empty. */

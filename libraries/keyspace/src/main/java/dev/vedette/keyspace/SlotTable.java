@@ -186,21 +186,21 @@ final class SlotTable extends KeyTable {
 
     @Override
     long scan(long cursor, long count, Consumer<Object> action) {
-        long position = cursor << SegmentScans.CURSOR_SHIFT;
+        long position = cursor << HashDirectory.CURSOR_SHIFT;
         long[] visited = {0};
         Consumer<Object> counting = entry -> {
             visited[0]++;
             action.accept(entry);
         };
         int slot = nextVisible(keys, slotAt(position));
-        long inSlot = slot == slotAt(position) ? position << HashSlot.BITS >>> SegmentScans.CURSOR_SHIFT : 0;
+        long inSlot = slot == slotAt(position) ? position << HashSlot.BITS >>> HashDirectory.CURSOR_SHIFT : 0;
         while (slot >= 0 && visited[0] < count) {
             inSlot = scanSlot(slot, inSlot, count - visited[0], counting);
             if (inSlot == 0) {
                 slot = nextVisible(keys, slot + 1);
             }
         }
-        return slot < 0 ? 0 : start(slot) >>> SegmentScans.CURSOR_SHIFT | inSlot >>> HashSlot.BITS;
+        return slot < 0 ? 0 : start(slot) >>> HashDirectory.CURSOR_SHIFT | inSlot >>> HashSlot.BITS;
     }
 
     @Override

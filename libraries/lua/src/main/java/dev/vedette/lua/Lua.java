@@ -175,12 +175,20 @@ public final class Lua {
 
     /** Returns whether a value is neither nil nor false. */
     public static boolean isTrue(long thread, int index) {
-        try { return (int) TOBOOLEAN.invokeExact(thread, index) != 0; } catch (Throwable impossible) { throw unexpected(impossible); }
+        try {
+            return (int) TOBOOLEAN.invokeExact(thread, index) != 0;
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
     }
 
     /** Returns whether a value is a number or a numeric string. */
     public static boolean isNumeric(long thread, int index) {
-        try { return (int) ISNUMBER.invokeExact(thread, index) != 0; } catch (Throwable impossible) { throw unexpected(impossible); }
+        try {
+            return (int) ISNUMBER.invokeExact(thread, index) != 0;
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
     }
 
     /** Returns whether a value is a string or a number. */
@@ -190,17 +198,30 @@ public final class Lua {
     }
 
     public static void push(long thread, boolean value) {
-        int flag = value ? 1 : 0; try { PUSHBOOLEAN.invokeExact(thread, flag); } catch (Throwable impossible) { throw unexpected(impossible); }
+        int flag = value ? 1 : 0;
+        try {
+            PUSHBOOLEAN.invokeExact(thread, flag);
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
     }
 
     /** Grows the stack by the given number of slots. Returns false if that would exceed Lua's limit. */
     public static boolean checkStack(long thread, int values) {
-        try { return (int) CHECKSTACK.invokeExact(thread, values) != 0; } catch (Throwable impossible) { throw unexpected(impossible); }
+        try {
+            return (int) CHECKSTACK.invokeExact(thread, values) != 0;
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
     }
 
     /** Pops a key and pushes the table's next key and value. After the last key, pushes nothing and returns false. */
     public static boolean next(long thread, int table) {
-        try { return (int) NEXT.invokeExact(thread, table) != 0; } catch (Throwable impossible) { throw unexpected(impossible); }
+        try {
+            return (int) NEXT.invokeExact(thread, table) != 0;
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
     }
 
     /** Pushes a string. */
@@ -306,7 +327,11 @@ public final class Lua {
 
     /** Pops a value into the registry and returns a reference for {@link #pushRef}. */
     public static int ref(long thread) {
-        try { return (int) REF.invokeExact(thread, REGISTRY); } catch (Throwable impossible) { throw unexpected(impossible); }
+        try {
+            return (int) REF.invokeExact(thread, REGISTRY);
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
     }
 
     /** Pushes a value from the registry. */
@@ -316,7 +341,11 @@ public final class Lua {
 
     /** Removes a value from the registry. */
     public static void unref(long thread, int key) {
-        try { UNREF.invokeExact(thread, REGISTRY, key); } catch (Throwable impossible) { throw unexpected(impossible); }
+        try {
+            UNREF.invokeExact(thread, REGISTRY, key);
+        } catch (Throwable impossible) {
+            throw unexpected(impossible);
+        }
     }
 
     /**
@@ -428,7 +457,6 @@ public final class Lua {
         }
     }
 
-
     /** Returns the value of a number or numeric string, and 0 for anything else. */
     public static double number(long thread, int index) {
         try {
@@ -437,7 +465,6 @@ public final class Lua {
             throw unexpected(impossible);
         }
     }
-
 
     /** Returns the length of a string, table or userdata, bypassing metamethods. */
     public static long objectLength(long thread, int index) {
@@ -499,7 +526,6 @@ public final class Lua {
             throw unexpected(impossible);
         }
     }
-
 
     /** Pushes a light userdata. Address 0 is {@code cjson.null}. */
     public static void pushAddress(long thread, long address) {
@@ -582,8 +608,6 @@ public final class Lua {
         }
     }
 
-
-
     /** Returns the address of a table, function or thread. */
     public static long identity(long thread, int index) {
         try {
@@ -628,8 +652,6 @@ public final class Lua {
             throw unexpected(impossible);
         }
     }
-
-
 
     /** Calls {@code lua_gc} with one of the {@code GC_} options. */
     static int collect(long thread, int what, int data) {

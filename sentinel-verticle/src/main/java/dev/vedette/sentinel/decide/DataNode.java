@@ -131,7 +131,6 @@ public record DataNode(
         Persistence persistence = persistence();
         long savedMs = savedMs();
 
-
         DataNode done() {
             return new DataNode(
                     address,

@@ -87,7 +87,12 @@ public record Failover(
     }
 
     static Failover start(long epoch, boolean forced, int attempts, long nowMs) {
-        return NONE.to(State.WAIT_START, nowMs).with(d -> { d.epoch = epoch; d.startedMs = nowMs; d.forced = forced; d.attempts = attempts; });
+        return NONE.to(State.WAIT_START, nowMs).with(d -> {
+            d.epoch = epoch;
+            d.startedMs = nowMs;
+            d.forced = forced;
+            d.attempts = attempts;
+        });
     }
 
     Failover to(State next, long nowMs) {
@@ -136,7 +141,14 @@ public record Failover(
 
     /** Returns the aborted state; the next attempt may start at {@code nextMs}. */
     Failover aborted(long nextMs, int lost, long nowMs) {
-        return NONE.with(d -> { d.epoch = epoch; d.startedMs = startedMs; d.stateSinceMs = nowMs; d.notBeforeMs = nextMs; d.attempts = lost; d.blockedReasons = blockedReasons; });
+        return NONE.with(d -> {
+            d.epoch = epoch;
+            d.startedMs = startedMs;
+            d.stateSinceMs = nowMs;
+            d.notBeforeMs = nextMs;
+            d.attempts = lost;
+            d.blockedReasons = blockedReasons;
+        });
     }
 
     private Failover with(Consumer<Draft> change) {
@@ -165,7 +177,6 @@ public record Failover(
 
         @Nullable
         String blockedReasons = blockedReasons();
-
 
         Failover done() {
             return new Failover(

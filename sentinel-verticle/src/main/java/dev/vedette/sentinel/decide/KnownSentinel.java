@@ -131,7 +131,6 @@ public record KnownSentinel(
         long votedEpoch = votedEpoch();
         long votedMs = votedMs();
 
-
         KnownSentinel done() {
             return new KnownSentinel(
                     runId,

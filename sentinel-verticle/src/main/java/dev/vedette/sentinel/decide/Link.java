@@ -190,7 +190,6 @@ public record Link(
         long availableMs = availableMs();
         long goneMs = goneMs();
 
-
         Link done() {
             return new Link(
                     command,

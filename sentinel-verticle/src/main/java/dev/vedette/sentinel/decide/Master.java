@@ -202,7 +202,6 @@ public record Master(
         @Nullable
         QuorumView quorum = quorum();
 
-
         Master done() {
             return new Master(
                     name,

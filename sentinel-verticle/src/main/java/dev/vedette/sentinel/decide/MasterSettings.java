@@ -114,7 +114,6 @@ public record MasterSettings(
 
         Map<String, String> renamedCommands = renamedCommands();
 
-
         MasterSettings done() {
             return new MasterSettings(
                     quorum,

@@ -96,7 +96,6 @@ public record State(
         @Nullable
         String unsaved = unsaved();
 
-
         State done() {
             return new State(myId, currentEpoch, masters, peers, tilt, tiltSinceMs, tickMs, simulatedFailures, unsaved);
         }

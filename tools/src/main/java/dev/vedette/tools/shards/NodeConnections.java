@@ -13,7 +13,6 @@ import dev.vedette.topology.SlotSet;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +49,6 @@ final class NodeConnections implements AutoCloseable {
     private final boolean tls;
     private final PrintWriter out;
     private final Map<NodeAddress, BlockingConnection> connections = new HashMap<>();
-
 
     /** @param out receives the reasons for long waits */
     NodeConnections(CredentialOptions access, PrintWriter out) throws ToolException {

@@ -31,5 +31,4 @@ record EventText(String kind, String instance, String master, String masterAddre
     private static boolean isKind(String word) {
         return word.equals("master") || word.equals("slave") || word.equals("sentinel");
     }
-
 }

@@ -241,17 +241,20 @@ public final class RdbWriter {
 
     /** Starts a list key. Follow with {@code count} {@code element} calls, from head to tail. */
     public void beginList(byte[] key, int keyOffset, int keyLength, long count) throws IOException {
-        nextKey(key, keyOffset, keyLength); begin(TYPE_LIST, count, 1);
+        nextKey(key, keyOffset, keyLength);
+        begin(TYPE_LIST, count, 1);
     }
 
     /** Starts a set key. Follow with {@code count} {@code element} calls. */
     public void beginSet(byte[] key, int keyOffset, int keyLength, long count) throws IOException {
-        nextKey(key, keyOffset, keyLength); begin(TYPE_SET, count, 1);
+        nextKey(key, keyOffset, keyLength);
+        begin(TYPE_SET, count, 1);
     }
 
     /** Starts a hash key. For each of the {@code count} fields, call {@code element} with the field, then the value. */
     public void beginHash(byte[] key, int keyOffset, int keyLength, long count) throws IOException {
-        nextKey(key, keyOffset, keyLength); begin(TYPE_HASH, count, 2);
+        nextKey(key, keyOffset, keyLength);
+        begin(TYPE_HASH, count, 2);
     }
 
     /**
@@ -259,7 +262,8 @@ public final class RdbWriter {
      * descending score order as Redis does.
      */
     public void beginZset(byte[] key, int keyOffset, int keyLength, long count) throws IOException {
-        nextKey(key, keyOffset, keyLength); begin(TYPE_ZSET_2, count, 2);
+        nextKey(key, keyOffset, keyLength);
+        begin(TYPE_ZSET_2, count, 2);
     }
 
     /**
@@ -566,7 +570,6 @@ public final class RdbWriter {
         flushedBytes += 8;
         sink.write(buffer, 0, 8);
     }
-
 
     private void begin(int type, long count, int partsPerElement) throws IOException {
         opcode(type);

@@ -200,5 +200,4 @@ public final class TransferDecoder {
     public long readBytes() {
         return readBytes;
     }
-
 }

@@ -33,9 +33,6 @@ final class MemberTable {
 
     private static final int DEPTH_MAX = 26;
 
-    /** Cursors omit this many low hash bits, which keeps them positive and short. */
-    private static final int CURSOR_SHIFT = 16;
-
     /** Array header size plus average padding, in bytes. */
     private static final int MEMBER_OVERHEAD_BYTES = 16;
 
@@ -430,18 +427,11 @@ final class MemberTable {
      * exists throughout the scan is visited at least once.
      */
     long scan(long cursor, long count, EntryVisitor visitor) {
-        long from = cursor << CURSOR_SHIFT;
+        long from = cursor << HashDirectory.CURSOR_SHIFT;
         long visited = 0;
         do {
             Segment segment = directory[index(from)];
-            int bits = segment.depth;
-            long share = segment.used;
-            // Split the segment's hash range into parts of about `count` entries each.
-            while (share > count && bits < 64 - CURSOR_SHIFT) {
-                bits++;
-                share >>= 1;
-            }
-            long next = bits == 0 ? 0 : (from >>> 64 - bits) + 1 << 64 - bits;
+            long next = HashDirectory.scanEnd(from, segment.depth, segment.used, count);
             for (byte[] entry : segment.slots) {
                 if (entry != null) {
                     long hash = hashOf(entry, header);
@@ -453,6 +443,6 @@ final class MemberTable {
             }
             from = next;
         } while (from != 0 && visited < count);
-        return from >>> CURSOR_SHIFT;
+        return from >>> HashDirectory.CURSOR_SHIFT;
     }
 }

@@ -35,7 +35,6 @@ public final class PackedTable {
     private static final int MERGED_ENTRIES_MAX = 24;
 
     private static final int DEPTH_MAX = 30;
-    private static final int CURSOR_SHIFT = 16;
 
     /** The expiry times of a hash's fields, as far as the table depends on them. */
     public interface Expiries {
@@ -201,16 +200,11 @@ public final class PackedTable {
      * @return the next cursor, or 0 when the scan is complete
      */
     public long scan(long cursor, long count, PairVisitor visitor) {
-        long from = cursor << CURSOR_SHIFT;
+        long from = cursor << HashDirectory.CURSOR_SHIFT;
         long visited = 0;
         do {
             Bucket bucket = bucket(from);
-            int bits = bucket.depth;
-            // Split the bucket's hash range into parts of about `count` entries each.
-            for (long share = bucket.count(); share > count && bits < 64 - CURSOR_SHIFT; share >>= 1) {
-                bits++;
-            }
-            long next = bits == 0 ? 0 : (from >>> 64 - bits) + 1 << 64 - bits;
+            long next = HashDirectory.scanEnd(from, bucket.depth, bucket.count(), count);
             for (int i = 0; i < bucket.count(); i++) {
                 long hash = bucket.hash(i);
                 if (Long.compareUnsigned(hash, from) >= 0 && (next == 0 || Long.compareUnsigned(hash, next) < 0)) {
@@ -220,7 +214,7 @@ public final class PackedTable {
             }
             from = next;
         } while (from != 0 && visited < count);
-        return from >>> CURSOR_SHIFT;
+        return from >>> HashDirectory.CURSOR_SHIFT;
     }
 
     /** Returns a random bucket, weighted by entry count. The table must not be empty. */
