@@ -88,13 +88,13 @@ public abstract class CommandSpec<C extends CommandSpec<C>> {
         return (C) this;
     }
 
-    /** Sets the Redis version that introduced the command. */
+    /** Sets the Redis version that introduced the command. The default is 1.0.0. */
     public C since(String version) {
         since = version;
         return self();
     }
 
-    /** Sets the description of the time complexity. */
+    /** Sets the description of the time complexity. The default is O(1). */
     public C complexity(String text) {
         complexity = text;
         return self();

@@ -186,7 +186,6 @@ public final class ClientCommands {
     private static Command subcommand(String name, String since, int arity, String summary) {
         return command(name, summary)
                 .since(since)
-                .complexity("O(1)")
                 .group("connection")
                 .arity(arity)
                 .flags(NOSCRIPT, LOADING, STALE, SENTINEL)

@@ -49,8 +49,6 @@ public final class ConnectionCommands {
         return List.of(
                 users.command(login.auth()),
                 connection("echo", "Returns the given text.")
-                        .since("1.0.0")
-                        .complexity("O(1)")
                         .arity(2)
                         .flags(LOADING, STALE, FAST)
                         .runs(call -> bulk(call, 1)),
@@ -58,33 +56,25 @@ public final class ConnectionCommands {
                                 "hello",
                                 "Negotiates the protocol version, and optionally authenticates and names the client.")
                         .since("6.0.0")
-                        .complexity("O(1)")
                         .arity(-1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, SENTINEL, ALLOW_BUSY)
                         .secrets(ConnectionCommands::isHelloSecret)
                         .runs(this::hello),
                 connection("ping", "Returns PONG, or the given text.")
-                        .since("1.0.0")
-                        .complexity("O(1)")
                         .arity(-1)
                         .flags(FAST, SENTINEL)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
                         .runs(ConnectionCommands::ping),
                 connection("quit", "Closes the connection.")
-                        .since("1.0.0")
-                        .complexity("O(1)")
                         .arity(-1)
                         .flags(ALLOW_BUSY, NOSCRIPT, LOADING, STALE, FAST, NO_AUTH)
                         .runs(ConnectionCommands::quit),
                 connection("reset", "Resets the connection to its initial state.")
                         .since("6.2.0")
-                        .complexity("O(1)")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
                         .runs(this::reset),
                 connection("select", "Selects the database for this connection.")
-                        .since("1.0.0")
-                        .complexity("O(1)")
                         .arity(2)
                         .flags(LOADING, STALE, FAST)
                         .databases(DatabaseUse.at(1))

@@ -53,20 +53,17 @@ public final class PersistenceCommands {
     public List<Command> family() {
         return List.of(
                 command("save", "Writes the RDB file, blocking all clients until it is done.")
-                        .since("1.0.0")
                         .complexity("O(N) for N keys in all databases.")
                         .group(GROUP)
                         .arity(1)
                         .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
                         .runs(this::save),
                 command("bgsave", "Writes the RDB file in the background.")
-                        .since("1.0.0")
                         .group(GROUP)
                         .arity(-1)
                         .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                         .runs(this::bgsave),
                 command("lastsave", "Returns the Unix time, in seconds, of the last successful RDB save.")
-                        .since("1.0.0")
                         .group(GROUP)
                         .arity(1)
                         .flags(LOADING, STALE, FAST)
@@ -74,13 +71,11 @@ public final class PersistenceCommands {
                         .tips("nondeterministic_output")
                         .runs(call -> call.out().integer(persistence.lastSaveMillis() / 1000)),
                 command("bgrewriteaof", "Rewrites the AOF in the background.")
-                        .since("1.0.0")
                         .group(GROUP)
                         .arity(1)
                         .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                         .runs(this::rewriteFile),
                 command("shutdown", "Saves the data if required and stops the server.")
-                        .since("1.0.0")
                         .complexity("O(N) for N keys if it saves, O(1) if not.")
                         .group(GROUP)
                         .arity(-1)

@@ -80,7 +80,6 @@ public final class PubSubCommands {
                                         .group("pubsub"),
                                 pubsub("numpat", "Counts the distinct patterns that have subscribers.")
                                         .since("2.8.0")
-                                        .complexity("O(1)")
                                         .arity(2)
                                         .flags(PUBSUB, LOADING, STALE)
                                         .runs(this::countPatterns),

@@ -90,7 +90,6 @@ public final class ReplicationCommands {
                         .flags(CommandFlag.ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING)
                         .runs(this::replicaOf),
                 command("slaveof", "Former name of REPLICAOF.")
-                        .since("1.0.0")
                         .group(GROUP)
                         .arity(3)
                         .flags(CommandFlag.ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING)
@@ -126,7 +125,6 @@ public final class ReplicationCommands {
                         .flags(CommandFlag.ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI)
                         .runs(this::psync),
                 command("sync", "Requests a snapshot followed by the replication stream. Sent by legacy replicas.")
-                        .since("1.0.0")
                         .group(GROUP)
                         .complexity("")
                         .arity(1)

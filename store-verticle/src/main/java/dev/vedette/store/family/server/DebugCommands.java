@@ -191,7 +191,6 @@ public final class DebugCommands {
     /** Returns the command declarations. */
     public List<Command> family() {
         return List.of(command("debug", "Provides subcommands for testing and debugging.")
-                .since("1.0.0")
                 .complexity("Depends on the subcommand.")
                 .group("server")
                 .arity(-2)

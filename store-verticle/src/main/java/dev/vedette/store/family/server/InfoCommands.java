@@ -39,7 +39,6 @@ public final class InfoCommands {
     /** Returns the command declarations. */
     public List<Command> family() {
         return List.of(command("info", "Reports the server's state and statistics.")
-                .since("1.0.0")
                 .group("server")
                 .arity(-1)
                 .flags(LOADING, STALE)

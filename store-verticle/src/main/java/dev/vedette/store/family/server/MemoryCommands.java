@@ -91,7 +91,6 @@ public final class MemoryCommands {
                                         since,
                                         2,
                                         call -> text(call, MemoryReport.heap()))
-                                .complexity("O(1)")
                                 .tips(NONDETERMINISTIC, ALL_SHARDS, SPECIAL),
                         sub("purge", "Runs a GC to return unused memory to the OS.", since, 2, this::purge)
                                 .complexity("O(1); the GC runs in the background.")

@@ -30,7 +30,6 @@ public final class MonitorCommands {
 
     private Command monitor() {
         return command("monitor", "Streams the commands that the server executes.")
-                .since("1.0.0")
                 .complexity("")
                 .group(GROUP)
                 .arity(1)

@@ -42,7 +42,6 @@ public final class ServerCommands {
     public List<Command> family() {
         return List.of(
                 command("dbsize", "Counts the keys of the selected database.")
-                        .since("1.0.0")
                         .group(GROUP)
                         .arity(1)
                         .flags(READONLY, FAST)
@@ -50,7 +49,6 @@ public final class ServerCommands {
                         .tips("request_policy:all_shards", "response_policy:agg_sum")
                         .runs(call -> call.out().integer(call.db().visibleSize())),
                 command("flushdb", "Empties the selected database.")
-                        .since("1.0.0")
                         .complexity("O(N) for N keys in the database.")
                         .group(GROUP)
                         .arity(-1)
@@ -59,7 +57,6 @@ public final class ServerCommands {
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
                         .runs(this::flushDb),
                 command("flushall", "Empties every database.")
-                        .since("1.0.0")
                         .complexity("O(N) for N keys in all databases.")
                         .group(GROUP)
                         .arity(-1)

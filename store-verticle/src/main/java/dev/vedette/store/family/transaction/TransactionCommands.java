@@ -51,13 +51,11 @@ public final class TransactionCommands {
                         .runs(this::exec),
                 transaction("multi", "Starts a transaction: later commands are queued until EXEC.")
                         .since("1.2.0")
-                        .complexity("O(1)")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
                         .runs(TransactionCommands::multi),
                 transaction("unwatch", "Stops watching all keys.")
                         .since("2.2.0")
-                        .complexity("O(1)")
                         .arity(1)
                         .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
                         .runs(this::unwatch),

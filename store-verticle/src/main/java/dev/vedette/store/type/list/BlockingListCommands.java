@@ -43,7 +43,6 @@ final class BlockingListCommands {
             ListCommands.list(
                             "blmove", "Moves an element from one list to another, blocking while the source is empty.")
                     .since("6.2.0")
-                    .complexity("O(1)")
                     .arity(6)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.BLOCKING)
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))
@@ -52,7 +51,6 @@ final class BlockingListCommands {
                             "brpoplpush",
                             "Moves the tail of one list to the head of another, blocking while the source is empty.")
                     .since("2.2.0")
-                    .complexity("O(1)")
                     .arity(4)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.BLOCKING)
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))

@@ -28,14 +28,12 @@ final class ListCommands {
 
     public static final List<Command> FAMILY = List.of(
             list("lpush", "Adds elements at the head of a list, creating the list if needed.")
-                    .since("1.0.0")
                     .complexity(EACH_ELEMENT_ADDED)
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.FAST)
                     .keys(at(1, INSERT))
                     .runs(call -> push(call, Side.LEFT, false)),
             list("rpush", "Adds elements at the tail of a list, creating the list if needed.")
-                    .since("1.0.0")
                     .complexity(EACH_ELEMENT_ADDED)
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.FAST)
@@ -56,28 +54,23 @@ final class ListCommands {
                     .keys(at(1, INSERT))
                     .runs(call -> push(call, Side.RIGHT, true)),
             list("lpop", "Pops elements from the head of a list.")
-                    .since("1.0.0")
                     .complexity("O(N) for N elements popped.")
                     .arity(-2)
                     .flags(CommandFlag.WRITE, CommandFlag.FAST)
                     .keys(at(1, ACCESS_DELETE))
                     .runs(call -> pop(call, Side.LEFT)),
             list("rpop", "Pops elements from the tail of a list.")
-                    .since("1.0.0")
                     .complexity("O(N) for N elements popped.")
                     .arity(-2)
                     .flags(CommandFlag.WRITE, CommandFlag.FAST)
                     .keys(at(1, ACCESS_DELETE))
                     .runs(call -> pop(call, Side.RIGHT)),
             list("llen", "Counts a list's elements.")
-                    .since("1.0.0")
-                    .complexity("O(1)")
                     .arity(2)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, PROBE))
                     .runs(ListCommands::llen),
             list("lindex", "Reads the list element at an index; negative indexes count from the tail.")
-                    .since("1.0.0")
                     .complexity("O(N) for N elements between the index and the nearer end.")
                     .arity(3)
                     .flags(CommandFlag.READONLY)
@@ -91,28 +84,24 @@ final class ListCommands {
                     .keys(at(1, INSERT))
                     .runs(ListCommands::linsert),
             list("lset", "Replaces the list element at an index.")
-                    .since("1.0.0")
                     .complexity("O(N) for N elements between the index and the nearer end.")
                     .arity(4)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
                     .keys(at(1, UPDATE))
                     .runs(ListCommands::lset),
             list("lrange", "Reads the list elements between two indexes, inclusive.")
-                    .since("1.0.0")
                     .complexity("O(S+N) for N elements returned, starting S elements from the nearer end.")
                     .arity(4)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
                     .runs(ListCommands::lrange),
             list("ltrim", "Trims a list to the elements between two indexes, inclusive.")
-                    .since("1.0.0")
                     .complexity("O(N) for N elements removed.")
                     .arity(4)
                     .flags(CommandFlag.WRITE)
                     .keys(at(1, DELETE))
                     .runs(ListCommands::ltrim),
             list("lrem", "Removes occurrences of an element from a list.")
-                    .since("1.0.0")
                     .complexity("O(N) for a list of N elements.")
                     .arity(4)
                     .flags(CommandFlag.WRITE)
@@ -127,14 +116,12 @@ final class ListCommands {
                     .runs(ListCommands::lpos),
             list("lmove", "Moves an element from either end of one list to either end of another, and returns it.")
                     .since("6.2.0")
-                    .complexity("O(1)")
                     .arity(5)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))
                     .runs(ListCommands::lmove),
             list("rpoplpush", "Moves the tail of one list to the head of another, and returns it.")
                     .since("1.2.0")
-                    .complexity("O(1)")
                     .arity(3)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))

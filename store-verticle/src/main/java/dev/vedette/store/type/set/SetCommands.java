@@ -31,22 +31,18 @@ final class SetCommands {
 
     public static final List<Command> FAMILY = List.of(
             setCommand("sadd", "Adds members to a set, creating the set if needed.")
-                    .since("1.0.0")
                     .complexity("O(N) for N elements added.")
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.FAST)
                     .keys(at(1, INSERT))
                     .runs(SetCommands::sadd),
             setCommand("srem", "Removes members from a set, and deletes the key if none remain.")
-                    .since("1.0.0")
                     .complexity("O(N) for N members given.")
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.FAST)
                     .keys(at(1, DELETE))
                     .runs(SetCommands::srem),
             setCommand("sismember", "Checks whether a set contains a member.")
-                    .since("1.0.0")
-                    .complexity("O(1)")
                     .arity(3)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, PROBE))
@@ -59,7 +55,6 @@ final class SetCommands {
                     .keys(at(1, READ))
                     .runs(SetCommands::smismember),
             setCommand("smembers", "Reads all members of a set.")
-                    .since("1.0.0")
                     .complexity("O(N) for a set of N members.")
                     .arity(2)
                     .flags(CommandFlag.READONLY)
@@ -67,21 +62,16 @@ final class SetCommands {
                     .tips("nondeterministic_output_order")
                     .runs(SetCommands::smembers),
             setCommand("scard", "Counts a set's members.")
-                    .since("1.0.0")
-                    .complexity("O(1)")
                     .arity(2)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, PROBE))
                     .runs(SetCommands::scard),
             setCommand("smove", "Moves a member from one set to another atomically.")
-                    .since("1.0.0")
-                    .complexity("O(1)")
                     .arity(4)
                     .flags(CommandFlag.WRITE, CommandFlag.FAST)
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))
                     .runs(SetCommands::smove),
             setCommand("spop", "Pops random members from a set.")
-                    .since("1.0.0")
                     .complexity("O(N) for N members popped.")
                     .arity(-2)
                     .flags(CommandFlag.WRITE, CommandFlag.FAST)
@@ -89,7 +79,6 @@ final class SetCommands {
                     .tips("nondeterministic_output")
                     .runs(SetCommands::spop),
             setCommand("srandmember", "Returns random members of a set without removing them.")
-                    .since("1.0.0")
                     .complexity("O(N) for N members requested.")
                     .arity(-2)
                     .flags(CommandFlag.READONLY)
@@ -97,7 +86,6 @@ final class SetCommands {
                     .tips("nondeterministic_output")
                     .runs(SetCommands::srandmember),
             setCommand("sinter", "Computes the intersection of sets.")
-                    .since("1.0.0")
                     .complexity("O(N*M) for M sets, the smallest of which has N members.")
                     .arity(-2)
                     .flags(CommandFlag.READONLY)
@@ -112,14 +100,12 @@ final class SetCommands {
                     .keys(counted(1, READ))
                     .runs(SetAlgebra::sintercard),
             setCommand("sinterstore", "Computes the intersection of sets and stores it at a key.")
-                    .since("1.0.0")
                     .complexity("O(N*M) for M sets, the smallest of which has N members.")
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
                     .keys(at(1, UPDATE), range(2, -1, 1, READ))
                     .runs(SetAlgebra::sinterstore),
             setCommand("sunion", "Computes the union of sets.")
-                    .since("1.0.0")
                     .complexity("O(N) for N members in all sets.")
                     .arity(-2)
                     .flags(CommandFlag.READONLY)
@@ -127,14 +113,12 @@ final class SetCommands {
                     .tips("nondeterministic_output_order")
                     .runs(SetAlgebra::sunion),
             setCommand("sunionstore", "Computes the union of sets and stores it at a key.")
-                    .since("1.0.0")
                     .complexity("O(N) for N members in all sets.")
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
                     .keys(at(1, OVERWRITE), range(2, -1, 1, READ))
                     .runs(SetAlgebra::sunionstore),
             setCommand("sdiff", "Returns the members of the first set that are in none of the others.")
-                    .since("1.0.0")
                     .complexity("O(N) for N members in all sets.")
                     .arity(-2)
                     .flags(CommandFlag.READONLY)
@@ -142,7 +126,6 @@ final class SetCommands {
                     .tips("nondeterministic_output_order")
                     .runs(SetAlgebra::sdiff),
             setCommand("sdiffstore", "Stores the members of the first set that are in none of the others.")
-                    .since("1.0.0")
                     .complexity("O(N) for N members in all sets.")
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)

@@ -59,7 +59,6 @@ final class SortedSetCommands {
                     .runs(SortedSetCommands::zrem),
             zset("zscore", "Reads the score of a sorted set member.")
                     .since("1.2.0")
-                    .complexity("O(1)")
                     .arity(3)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, READ))
@@ -73,7 +72,6 @@ final class SortedSetCommands {
                     .runs(SortedSetCommands::zmscore),
             zset("zcard", "Counts a sorted set's members.")
                     .since("1.2.0")
-                    .complexity("O(1)")
                     .arity(2)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, PROBE))
