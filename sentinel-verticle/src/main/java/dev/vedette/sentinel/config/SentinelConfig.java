@@ -159,7 +159,7 @@ public record SentinelConfig(
 
     /** Returns true if the process should run in the background. */
     public boolean daemonize() {
-        return isOn("daemonize", false);
+        return isOn("daemonize");
     }
 
     /** Returns the supervision mode: no, systemd, upstart or auto. */
@@ -199,7 +199,7 @@ public record SentinelConfig(
 
     /** Returns true if only loopback clients may connect while no password is set. */
     public boolean protectedMode() {
-        return isOn("protected-mode", false);
+        return isOn("protected-mode");
     }
 
     /** Returns the maximum number of ACL LOG entries. */
@@ -246,11 +246,7 @@ public record SentinelConfig(
 
     /** Returns true if a boolean directive is set to yes, and false if it is set to no or is absent. */
     public boolean isOn(String name) {
-        return isOn(name, false);
-    }
-
-    private boolean isOn(String name, boolean otherwise) {
-        return text(name).map("yes"::equalsIgnoreCase).orElse(otherwise);
+        return text(name).map("yes"::equalsIgnoreCase).orElse(false);
     }
 
     private long number(String name, long otherwise) {

@@ -203,7 +203,7 @@ final class ListCommands {
 
     /** Replies with the element at the given end of the list. */
     static void replyEnd(Replies out, ListValue list, Side side) {
-        out.bulk(side.array(list), side.offset(list), side.length(list));
+        out.bulk(list.array(side), list.offset(side), list.length(side));
     }
 
     /** Replies with up to {@code count} elements in pop order, without removing them. */
@@ -548,7 +548,7 @@ final class ListCommands {
             rotate(source, from, to);
         } else {
             ListValue target = destination == null ? newList(call) : destination;
-            to.push(target, from.array(source), from.offset(source), from.length(source));
+            to.push(target, source.array(from), source.offset(from), source.length(from));
             from.remove(source, 1);
             if (destination == null) {
                 call.put(2, target);
@@ -562,8 +562,8 @@ final class ListCommands {
 
     private static void rotate(ListValue list, Side from, Side to) {
         if (from != to && list.size() > 1) {
-            int offset = from.offset(list);
-            byte[] element = java.util.Arrays.copyOfRange(from.array(list), offset, offset + from.length(list));
+            int offset = list.offset(from);
+            byte[] element = java.util.Arrays.copyOfRange(list.array(from), offset, offset + list.length(from));
             from.remove(list, 1);
             to.push(list, element, 0, element.length);
         }

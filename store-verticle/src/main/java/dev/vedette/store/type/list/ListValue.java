@@ -192,38 +192,22 @@ public final class ListValue extends PackableValue {
         size++;
     }
 
-    /** Returns the array that holds the first element at {@link #firstOffset}, for {@link #firstLength} bytes. */
-    public byte[] firstArray() {
-        return chunk(0);
+    /** Returns the array that holds the element at one end, at {@link #offset(Side)}, for {@link #length(Side)} bytes. */
+    byte[] array(Side side) {
+        return chunk(side == Side.LEFT ? 0 : chunkCount - 1);
     }
 
-    /** See {@link #firstArray}. */
-    public int firstOffset() {
-        byte[] chunk = chunk(0);
-        return ListChunk.offset(chunk, ListChunk.start(chunk));
+    int offset(Side side) {
+        return ListChunk.offset(array(side), position(side));
     }
 
-    /** See {@link #firstArray}. */
-    public int firstLength() {
-        byte[] chunk = chunk(0);
-        return ListChunk.length(chunk, ListChunk.start(chunk));
+    int length(Side side) {
+        return ListChunk.length(array(side), position(side));
     }
 
-    /** Returns the array that holds the last element at {@link #lastOffset}, for {@link #lastLength} bytes. */
-    public byte[] lastArray() {
-        return chunk(chunkCount - 1);
-    }
-
-    /** See {@link #lastArray}. */
-    public int lastOffset() {
-        byte[] chunk = chunk(chunkCount - 1);
-        return ListChunk.offset(chunk, ListChunk.previous(chunk, ListChunk.end(chunk)));
-    }
-
-    /** See {@link #lastArray}. */
-    public int lastLength() {
-        byte[] chunk = chunk(chunkCount - 1);
-        return ListChunk.length(chunk, ListChunk.previous(chunk, ListChunk.end(chunk)));
+    private int position(Side side) {
+        byte[] chunk = array(side);
+        return side == Side.LEFT ? ListChunk.start(chunk) : ListChunk.previous(chunk, ListChunk.end(chunk));
     }
 
     /** Removes up to the given number of elements from the head. */

@@ -14,21 +14,6 @@ enum Side {
         }
 
         @Override
-        byte[] array(ListValue list) {
-            return list.firstArray();
-        }
-
-        @Override
-        int offset(ListValue list) {
-            return list.firstOffset();
-        }
-
-        @Override
-        int length(ListValue list) {
-            return list.firstLength();
-        }
-
-        @Override
         void remove(ListValue list, long count) {
             list.removeFirst(count);
         }
@@ -44,21 +29,6 @@ enum Side {
         @Override
         void push(ListValue list, byte[] array, int offset, int length) {
             list.pushLast(array, offset, length);
-        }
-
-        @Override
-        byte[] array(ListValue list) {
-            return list.lastArray();
-        }
-
-        @Override
-        int offset(ListValue list) {
-            return list.lastOffset();
-        }
-
-        @Override
-        int length(ListValue list) {
-            return list.lastLength();
         }
 
         @Override
@@ -109,15 +79,6 @@ enum Side {
     }
 
     abstract void push(ListValue list, byte[] array, int offset, int length);
-
-    /** Returns the array that holds the element at this end. {@link #offset} and {@link #length} give its slice. */
-    abstract byte[] array(ListValue list);
-
-    /** See {@link #array}. */
-    abstract int offset(ListValue list);
-
-    /** See {@link #array}. */
-    abstract int length(ListValue list);
 
     abstract void remove(ListValue list, long count);
 

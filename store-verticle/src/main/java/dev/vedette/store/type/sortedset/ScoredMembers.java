@@ -7,27 +7,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Accumulates members and scores for ZUNION and related commands, then produces a sorted set or a sorted reply.
  *
- * <p>Each member is stored as one array, called an <em>element</em>. Access it only through {@link #score}, {@link
- * #setScore} and {@link #MEMBER_OFFSET}. A sorted set built from this object takes ownership of the elements.
+ * <p>Each member is stored as one array, called an <em>element</em>. Access it only through {@link ScoreTree}. A sorted set built from this object takes ownership of the elements.
  */
 final class ScoredMembers {
-
-    /** The offset of the member within an element. */
-    public static final int MEMBER_OFFSET = ScoreTree.HEADER;
 
     private final MemberTable table;
 
     /** Creates an empty accumulator, presized for {@code sizeHint} members. */
     public ScoredMembers(int sizeHint) {
         table = new MemberTable(ScoreTree.HEADER, sizeHint);
-    }
-
-    public static double score(byte[] element) {
-        return ScoreTree.score(element);
-    }
-
-    public static void setScore(byte[] element, double score) {
-        ScoreTree.setScore(element, score);
     }
 
     /** Returns the number of members. */
@@ -85,12 +73,12 @@ final class ScoredMembers {
         byte[][] sorted = sorted();
         boolean packed = sorted.length <= entriesMax;
         for (int i = 0; packed && i < sorted.length; i++) {
-            packed = sorted[i].length - MEMBER_OFFSET <= memberBytesMax;
+            packed = sorted[i].length - ScoreTree.HEADER <= memberBytesMax;
         }
         if (packed) {
             PackedScores scores = new PackedScores();
             for (byte[] element : sorted) {
-                scores.append(ScoreTree.score(element), element, MEMBER_OFFSET, element.length - MEMBER_OFFSET);
+                scores.append(ScoreTree.score(element), element, ScoreTree.HEADER, element.length - ScoreTree.HEADER);
             }
             return new SortedSetValue(scores, null, null);
         }

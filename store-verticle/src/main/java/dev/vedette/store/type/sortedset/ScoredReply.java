@@ -36,7 +36,7 @@ final class ScoredReply {
 
     /** Writes an element of a {@link ScoredMembers}. */
     void element(byte[] element) {
-        int from = ScoredMembers.MEMBER_OFFSET;
-        member(element, from, element.length - from, ScoredMembers.score(element));
+        int from = ScoreTree.HEADER;
+        member(element, from, element.length - from, ScoreTree.score(element));
     }
 }

@@ -242,7 +242,7 @@ final class SortedSetAlgebraCommands {
                 if (element == null) {
                     result.add(cursor.array(), cursor.offset(), cursor.length(), score);
                 } else {
-                    ScoredMembers.setScore(element, operands.aggregate.of(ScoredMembers.score(element), score));
+                    ScoreTree.setScore(element, operands.aggregate.of(ScoreTree.score(element), score));
                 }
             }
         }

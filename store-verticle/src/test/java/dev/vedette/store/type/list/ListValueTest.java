@@ -60,10 +60,18 @@ class ListValueTest {
         if (!model.isEmpty()) {
             assertEquals(
                     model.get(0),
-                    new String(list.firstArray(), list.firstOffset(), list.firstLength(), StandardCharsets.ISO_8859_1));
+                    new String(
+                            list.array(Side.LEFT),
+                            list.offset(Side.LEFT),
+                            list.length(Side.LEFT),
+                            StandardCharsets.ISO_8859_1));
             assertEquals(
                     model.get(model.size() - 1),
-                    new String(list.lastArray(), list.lastOffset(), list.lastLength(), StandardCharsets.ISO_8859_1));
+                    new String(
+                            list.array(Side.RIGHT),
+                            list.offset(Side.RIGHT),
+                            list.length(Side.RIGHT),
+                            StandardCharsets.ISO_8859_1));
         }
     }
 

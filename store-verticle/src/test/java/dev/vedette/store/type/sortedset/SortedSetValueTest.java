@@ -254,7 +254,7 @@ class SortedSetValueTest {
                 byte[] member = bytes("m" + i);
                 sums.add(member, 0, member.length, -i);
             }
-            ScoredMembers.setScore(Objects.requireNonNull(sums.find(bytes("m7"), 0, 2)), 500);
+            ScoreTree.setScore(Objects.requireNonNull(sums.find(bytes("m7"), 0, 2)), 500);
             SortedSetValue set = sums.toValue(entriesMax, 64);
             assertEquals(entriesMax == 3 ? "skiplist" : "listpack", set.encoding());
             List<Pair> all = list(set, 0, false);
