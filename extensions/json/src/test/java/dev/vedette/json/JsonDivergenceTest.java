@@ -8,10 +8,14 @@ import java.util.Random;
 
 class JsonDivergenceTest extends DivergenceTest {
 
+    private static final String PATHS =
+            "$ $ $ . $.a .a $.b $.* $.* $..* $..* $..a $[0] $.a[-1] $.a[::2] $..[?@>1] $[0,0]";
     private static final List<String> VALUES = List.of(
-            "json:path = $ $ $ . $.a .a $.b $.* $.* $..* $..* $..a $[0] $.a[-1] $.a[::2] $..[?@>1] $[0,0]",
+            "json:path = " + PATHS,
+            // Frequent whole documents give the other commands arrays, numbers and strings to change.
+            "json.set:path = " + "$ ".repeat(20) + PATHS,
             "json = 1 0.1 true null \"s\" [] {} {\"a\":null} [1,[2.123456],false,\"s\"] "
-                    + "{\"a\":[1,2,3],\"b\":{\"a\":true,\"c\":\"s\"}} "
+                    + "{\"a\":[1,2,3],\"b\":{\"a\":true,\"c\":\"s\"}} ".repeat(5)
                     + "{\"b\":2,\"a\":[" + "\"longlonglonglong\",".repeat(120) + "true]}",
             "json-string = \"\" \"s\" 1",
             "json:number = 0 1 2 -1 0.1 1e308 " + WriteGenerator.EXTREMES);
@@ -23,6 +27,7 @@ class JsonDivergenceTest extends DivergenceTest {
 
     @Override
     protected WriteGenerator generator(Random random, MemoryServer master) {
-        return new WriteGenerator(random, master, List.of("json"), List.of("json.set"), VALUES);
+        return new WriteGenerator(
+                random, master, List.of("json"), List.of("json.set", "json.set", "json.set", "del", "copy"), VALUES);
     }
 }

@@ -45,7 +45,7 @@ class ProbabilisticDivergenceTest extends DivergenceTest {
                     random,
                     master,
                     List.of("bf", "cf", "cms", "topk", "tdigest"),
-                    List.of("cf.insert", "cms.initbydim", "topk.reserve", "tdigest.create"),
+                    List.of("cf.insert", "cms.initbydim", "topk.reserve", "tdigest.create", "del"),
                     VALUES);
         }
 
