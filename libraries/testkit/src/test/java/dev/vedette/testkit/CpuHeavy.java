@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Marks a class that runs six or more JVMs, or a deployment under constant load. Such classes run one at a time, beside
+ * Marks a class that restarts many JVMs at once, or keeps a deployment under load. Such classes run one at a time, beside
  * lighter ones: on two cores they would only slow each other down, towards {@link Eventually#LIMIT}.
  */
 @Retention(RetentionPolicy.RUNTIME)

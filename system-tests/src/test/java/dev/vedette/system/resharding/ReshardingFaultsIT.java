@@ -1,10 +1,12 @@
 package dev.vedette.system.resharding;
 
+import dev.vedette.testkit.CpuHeavy;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The short round of {@link ReshardingFaults}: both masters crash before a migration's commit, and again after it. */
+@CpuHeavy
 class ReshardingFaultsIT {
 
     @Test
