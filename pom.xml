@@ -39,6 +39,7 @@
     <module>store-verticle</module>
     <module>extensions/json</module>
     <module>extensions/probabilistic</module>
+    <module>extensions/all</module>
     <module>replication-verticle</module>
     <module>sentinel-verticle</module>
     <module>web-console</module>
@@ -77,6 +78,10 @@
     <!-- Most test JVMs are short-lived or mostly wait, so the optimizing compiler only costs CPU. A module can clear unit.test.jit. -->
     <quick.jit>-XX:TieredStopAtLevel=1</quick.jit>
     <unit.test.jit>${quick.jit}</unit.test.jit>
+    <!-- A module's exceptions to the dependency check, as group:artifact patterns: dependencies that none of its classes
+         names, such as service providers and native libraries; and transitive ones that only its tests name. -->
+    <indirectly.used>none</indirectly.used>
+    <transitive.in.tests>none</transitive.in.tests>
   </properties>
 
   <dependencyManagement>
@@ -117,8 +122,9 @@
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>sentinel-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><version>${project.version}</version></dependency>
@@ -170,7 +176,7 @@
           <!-- With -Dmaven.test.skip, a test jar is empty but must exist, because Maven still resolves it. -->
           <executions><execution><id>default</id><configuration><skip>false</skip></configuration></execution></executions>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version></plugin>
@@ -217,7 +223,7 @@
   </build>
 
   <profiles>
-    <!-- Static checks. A quick development build (-Dquick) skips Error Prone, NullAway and the formatter. -->
+    <!-- Static checks. A quick development build (-Dquick) skips Error Prone, NullAway, the dependency check and the formatter. -->
     <profile>
       <id>strict</id>
       <activation><property><name>!quick</name></property></activation>
@@ -239,6 +245,23 @@
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <!-- Fails on a declared dependency that no class uses, and on one in compile scope that only tests use. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unused-dependencies</id><phase>process-test-classes</phase><goals><goal>analyze-only</goal></goals>
+                <configuration>
+                  <skip>${maven.test.skip}</skip>
+                  <failOnWarning>true</failOnWarning>
+                  <ignoredUsedUndeclaredDependencies>*</ignoredUsedUndeclaredDependencies>
+                  <!-- Every module inherits the annotations and the test frameworks. -->
+                  <ignoredUnusedDeclaredDependencies>org.jspecify,org.jetbrains,org.junit.jupiter,net.jqwik,com.tngtech.archunit,:vertx-junit5,${indirectly.used}</ignoredUnusedDeclaredDependencies>
+                  <ignoredNonTestScopedDependencies>org.jspecify,${transitive.in.tests}</ignoredNonTestScopedDependencies>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

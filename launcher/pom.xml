@@ -10,9 +10,14 @@
   <artifactId>launcher</artifactId>
   <name>Vedette: launcher</name>
 
+  <properties>
+    <indirectly.used>:netty-transport-native-*,:netty-codec-haproxy,:slf4j-jdk14,:netty-pkitesting,org.bouncycastle</indirectly.used>
+    <transitive.in.tests>io.netty</transitive.in.tests>
+  </properties>
+
   <!-- In class path order. The server's own jars come first, because every opened jar stays in memory. -->
   <dependencies>
-    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>
@@ -35,8 +40,6 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>
-    <!-- Sentinels need it at run time. -->
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId></dependency>
     <!-- Dependencies of the TLS library, repeated here to put them last: only unusual TLS files need these large, signed jars. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId></dependency>

@@ -10,6 +10,10 @@
   <artifactId>replication-verticle</artifactId>
   <name>Vedette: replication verticle</name>
 
+  <properties>
+    <transitive.in.tests>:vertx-redis-client</transitive.in.tests>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
@@ -18,9 +22,7 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-client</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-bus</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

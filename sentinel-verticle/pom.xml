@@ -13,6 +13,8 @@
   <properties>
     <!-- The model tests and simulations run long enough to gain from the optimizing compiler. -->
     <unit.test.jit/>
+    <transitive.in.tests>:vertx-redis-client</transitive.in.tests>
+    <indirectly.used>:slf4j-jdk14</indirectly.used>
   </properties>
 
   <dependencies>
@@ -30,7 +32,6 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-acl</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><scope>test</scope></dependency>

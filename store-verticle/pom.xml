@@ -7,12 +7,14 @@
     <artifactId>vedette</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>store-verticle</artifactId>
+  <!-- The store alone. extensions/all adds the extensions, under the artifact ID store-verticle. -->
+  <artifactId>vedette-store</artifactId>
   <name>Vedette: store verticle</name>
 
   <properties>
     <!-- The model tests and simulations run long enough to gain from the optimizing compiler. -->
     <unit.test.jit/>
+    <transitive.in.tests>:vertx-redis-client</transitive.in.tests>
   </properties>
 
   <dependencies>
@@ -35,7 +37,6 @@
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <!-- XXH3, for DIGEST and XADD IDMPAUTO. -->
     <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

@@ -15,13 +15,15 @@
     <!-- The module has only tests, and so no jar. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The test kit creates certificates with it. -->
+    <indirectly.used>:netty-pkitesting</indirectly.used>
   </properties>
 
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-embedded</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>web-console</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency>

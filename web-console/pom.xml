@@ -10,6 +10,11 @@
   <artifactId>web-console</artifactId>
   <name>Vedette: web console</name>
 
+  <properties>
+    <transitive.in.tests>:vertx-redis-client</transitive.in.tests>
+    <indirectly.used>org.webjars.npm,:netty-pkitesting</indirectly.used>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
@@ -35,7 +40,6 @@
 
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

@@ -12,6 +12,10 @@
   <name>Vedette: embedded</name>
   <description>Runs a Redis-compatible server, or a replication group with sentinels, from any Java 17 program.</description>
 
+  <properties>
+    <indirectly.used>:vedette-vertx,:slf4j-jdk14</indirectly.used>
+  </properties>
+
   <dependencies>
     <!-- Bundled as nested jars, and "provided" so that it stays off the application's class path. The exclusions are
          large, and serve only unusual TLS files and faster TLS. -->

@@ -16,6 +16,7 @@
     <spring.version>7.0.11</spring.version>
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
+    <transitive.in.tests>:junit-jupiter-params</transitive.in.tests>
   </properties>
 
   <dependencies>

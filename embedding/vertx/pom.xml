@@ -12,9 +12,13 @@
   <name>Vedette: verticles for applications</name>
   <description>Redis-compatible servers and sentinels as verticles for an application's own Vert.x instance.</description>
 
+  <properties>
+    <indirectly.used>:slf4j-jdk14</indirectly.used>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>

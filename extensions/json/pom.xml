@@ -15,10 +15,13 @@
   <properties>
     <!-- The random tests run long enough to gain from the optimizing compiler. -->
     <unit.test.jit/>
+    <!-- The store's test fixtures need it. -->
+    <indirectly.used>:vedette-testkit</indirectly.used>
+    <transitive.in.tests>:vedette-resp</transitive.in.tests>
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-keyspace</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId></dependency>
@@ -31,7 +34,7 @@
       <exclusions><exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

@@ -15,15 +15,18 @@
   <properties>
     <!-- The random tests run long enough to gain from the optimizing compiler. -->
     <unit.test.jit/>
+    <!-- The store's test fixtures need it. -->
+    <indirectly.used>:vedette-testkit</indirectly.used>
+    <transitive.in.tests>:vedette-resp,:vertx-core</transitive.in.tests>
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-keyspace</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

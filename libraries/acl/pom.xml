@@ -15,8 +15,6 @@
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-config</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-commands</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

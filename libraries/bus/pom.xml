@@ -17,7 +17,6 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-net</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-rdb</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-controller</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -12,6 +12,11 @@
   <name>Vedette: client</name>
   <description>Connections to servers and sentinels, on vertx-redis-client.</description>
 
+  <properties>
+    <!-- The test kit creates certificates with it. -->
+    <indirectly.used>:netty-pkitesting</indirectly.used>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>

@@ -12,6 +12,10 @@
   <name>Vedette: consensus</name>
   <description>Replicates the map with Apache Ratis.</description>
 
+  <properties>
+    <indirectly.used>:ratis-metrics-default,:slf4j-jdk14</indirectly.used>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-topology</artifactId></dependency>

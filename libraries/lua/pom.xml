@@ -12,6 +12,10 @@
   <name>Vedette: lua</name>
   <description>The binding to Lua 5.1, and its sandbox.</description>
 
+  <properties>
+    <indirectly.used>:lua51-platform</indirectly.used>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>

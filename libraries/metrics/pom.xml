@@ -15,7 +15,6 @@
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-tls</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-health-check</artifactId></dependency>

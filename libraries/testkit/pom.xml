@@ -12,6 +12,11 @@
   <name>Vedette: testkit</name>
   <description>Test fixtures shared by all modules.</description>
 
+  <properties>
+    <!-- All code of this module is test code. -->
+    <transitive.in.tests>*</transitive.in.tests>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-resp</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId><scope>test</scope></dependency>

@@ -12,6 +12,10 @@
   <name>Vedette: tls</name>
   <description>TLS with the semantics of Redis's tls-* directives.</description>
 
+  <properties>
+    <indirectly.used>:netty-tcnative-*</indirectly.used>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-file</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-syntax</artifactId></dependency>
