@@ -210,7 +210,7 @@ final class ComparedServer {
 
     /** Sends the command once for each key, which becomes its last argument. */
     private void send(List<String> keys, String... start) {
-        byte[][] command = Arrays.copyOf(bytes(start), start.length + 1);
+        byte[][] command = Arrays.copyOf(ByteText.bytes(List.of(start)), start.length + 1);
         List<byte[][]> pipeline = new ArrayList<>();
         for (String key : keys) {
             command[start.length] = ByteText.bytes(key);
@@ -226,7 +226,7 @@ final class ComparedServer {
 
     /** Runs a command whose reply may be an error. */
     Reply attempt(String... command) throws ToolException {
-        connection.send(List.<byte[][]>of(bytes(command)));
+        connection.send(List.<byte[][]>of(ByteText.bytes(List.of(command))));
         return reply();
     }
 
@@ -244,10 +244,6 @@ final class ComparedServer {
                     + (error.matches("(MOVED|ASK|TRYAGAIN) .*") ? "; try again after the resharding or failover" : ""));
         }
         return reply;
-    }
-
-    private static byte[][] bytes(String... arguments) {
-        return Arrays.stream(arguments).map(ByteText::bytes).toArray(byte[][]::new);
     }
 
     static String text(Reply reply) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that select a server and specify credentials. Names follow redis-cli where it has the option. */
-final class ConnectionOptions {
+public final class ConnectionOptions {
 
     @Option(
             names = {"-h", "--host"},
@@ -62,6 +62,14 @@ final class ConnectionOptions {
 
     @Mixin
     CredentialOptions access = new CredentialOptions();
+
+    /** Creates the options for picocli to fill. */
+    public ConnectionOptions() {}
+
+    /** Returns whether an option selects the server, instead of the default address. */
+    public boolean isGiven() {
+        return host != null || port != null || socket != null || masterName != null || !sentinels.isEmpty();
+    }
 
     /** Returns the options for one server, given as HOST, HOST:PORT or [IPv6]:PORT. */
     static ConnectionOptions of(String address, CredentialOptions access) throws ToolException {

@@ -12,7 +12,6 @@ import dev.vedette.tools.host.ToolProcess;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.BlockingTls;
 import dev.vedette.wire.tls.Encryption;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -52,11 +51,12 @@ public final class Connector implements AutoCloseable {
         this(ConnectionOptions.of("127.0.0.1", access), false);
     }
 
-    Connector(ConnectionOptions options) throws ToolException {
+    public Connector(ConnectionOptions options) throws ToolException {
         this(options, true);
     }
 
     private Connector(ConnectionOptions options, boolean ownsLog) throws ToolException {
+        options.validate();
         if (ownsLog) {
             logOnlyWarnings();
         }
@@ -67,6 +67,10 @@ public final class Connector implements AutoCloseable {
     /** Installs a process log that drops the libraries' informational lines, and returns it. */
     public static System.Logger logOnlyWarnings() {
         return ToolProcess.get().installLog("backup", "warning");
+    }
+
+    public CredentialOptions access() {
+        return options.access;
     }
 
     /** Connects and authenticates. The exception's message starts with the address. Thread-safe. */
@@ -103,9 +107,9 @@ public final class Connector implements AutoCloseable {
         }
     }
 
-    /** Returns a future that completes after the delay. */
-    public Future<Void> timer(long delayMillis) {
-        return vertx().timer(delayMillis);
+    /** Waits between two polls. */
+    public void pause(long millis) {
+        vertx().timer(millis).await();
     }
 
     /** Connects to the selected server, or to the master that the sentinels report. */

@@ -85,7 +85,7 @@ public final class DataComparison {
                     sourceIds.contains("") || Collections.disjoint(sourceIds, runIds(targets.keySet())),
                     source + " and " + target
                             + " are the same server or cluster; to check its replicas, specify one address");
-            return run(source + " and " + target, sources, targets, toSource, sourceAccess.timeoutSeconds(), out);
+            return run(source + " and " + target, sources, targets, toSource, out);
         }
     }
 
@@ -102,15 +102,14 @@ public final class DataComparison {
             String subject,
             Map<ComparedServer, BitSet> sources,
             Map<ComparedServer, BitSet> targets,
-            Connector timers,
-            int timeoutSeconds,
+            Connector connector,
             PrintWriter out)
             throws ToolException {
         DataComparison comparison = new DataComparison(out);
         for (Map.Entry<ComparedServer, BitSet> source : sources.entrySet()) {
             for (Map.Entry<ComparedServer, BitSet> target : targets.entrySet()) {
                 if (source.getValue().intersects(target.getValue())) {
-                    ServerPair pair = new ServerPair(source.getKey(), target.getKey(), timers, timeoutSeconds);
+                    ServerPair pair = new ServerPair(source.getKey(), target.getKey(), connector);
                     source.getValue().stream()
                             .filter(target.getValue()::get)
                             .forEach(slot -> comparison.pairs[slot] = pair);

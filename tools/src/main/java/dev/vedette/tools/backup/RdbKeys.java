@@ -1,5 +1,6 @@
 package dev.vedette.tools.backup;
 
+import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
 import dev.vedette.wire.rdb.DumpPayload;
 import dev.vedette.wire.rdb.RdbFormatException;
@@ -10,7 +11,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -76,12 +76,14 @@ public final class RdbKeys extends RdbScan {
 
     private byte[][] set(byte[] name, byte[] value) {
         return expireAtMillis < 0
-                ? new byte[][] {ascii("SET"), name, value}
-                : new byte[][] {ascii("SET"), name, value, ascii("PXAT"), expiry()};
+                ? new byte[][] {ByteText.bytes("SET"), name, value}
+                : new byte[][] {ByteText.bytes("SET"), name, value, ByteText.bytes("PXAT"), expiry()};
     }
 
     private byte[][] restore(byte[] name, byte[] payload) {
-        return new byte[][] {ascii("RESTORE"), name, expiry(), payload, ascii("REPLACE"), ascii("ABSTTL")};
+        return new byte[][] {
+            ByteText.bytes("RESTORE"), name, expiry(), payload, ByteText.bytes("REPLACE"), ByteText.bytes("ABSTTL")
+        };
     }
 
     /** RESTORE takes 0 for no expiry, so a key that expires at time 0 gets time 1. */
@@ -108,10 +110,6 @@ public final class RdbKeys extends RdbScan {
             }
             at += count;
         }
-    }
-
-    private static byte[] ascii(String word) {
-        return word.getBytes(StandardCharsets.US_ASCII);
     }
 
     private void found(byte[] name, RdbMeta meta) {

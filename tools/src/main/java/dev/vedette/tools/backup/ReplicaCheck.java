@@ -14,22 +14,19 @@ import java.util.Set;
 final class ReplicaCheck {
 
     private final Connector connector;
-    private final int timeoutSeconds;
     private final PrintWriter out;
     private final Set<String> visited = new HashSet<>();
     private int status;
 
-    private ReplicaCheck(Connector connector, int timeoutSeconds, PrintWriter out) {
+    private ReplicaCheck(Connector connector, PrintWriter out) {
         this.connector = connector;
-        this.timeoutSeconds = timeoutSeconds;
         this.out = out;
     }
 
     /** Prints the report and returns the highest exit status. A replica that fails does not stop the others' comparison. */
     static int run(String address, CredentialOptions access, PrintWriter out) throws ToolException {
-        access.validate();
         try (Connector connector = new Connector(access)) {
-            ReplicaCheck check = new ReplicaCheck(connector, access.timeoutSeconds(), out);
+            ReplicaCheck check = new ReplicaCheck(connector, out);
             check.deployment(ComparedServer.open(connector, address));
             if (check.visited.isEmpty()) {
                 throw ToolException.refused(address + " has no replica to compare with");
@@ -74,7 +71,6 @@ final class ReplicaCheck {
                             Map.of(master, slots),
                             Map.of(replica, slots),
                             connector,
-                            timeoutSeconds,
                             out)
                     .isEqual()) {
                 status = Math.max(status, ToolException.DAMAGED);

@@ -40,18 +40,17 @@ final class ServerPair {
 
     final ComparedServer source;
     final ComparedServer target;
-    private final Connector timers;
+    private final Connector connector;
     private final int timeoutSeconds;
     private final boolean replicates;
     private final long toleranceMillis;
 
     /** Waits until a target that replicates from the source has caught up. */
-    ServerPair(ComparedServer source, ComparedServer target, Connector timers, int timeoutSeconds)
-            throws ToolException {
+    ServerPair(ComparedServer source, ComparedServer target, Connector connector) throws ToolException {
         this.source = source;
         this.target = target;
-        this.timers = timers;
-        this.timeoutSeconds = timeoutSeconds;
+        this.connector = connector;
+        this.timeoutSeconds = connector.access().timeoutSeconds();
         InfoFields copy = target.info("replication");
         replicates = copy.text("master_link_status").equals("up")
                 && copy.text("master_replid").equals(source.info("replication").text("master_replid"));
@@ -85,7 +84,7 @@ final class ServerPair {
                 reread(database, batch, sizes, open);
             }
             if (!replicates) {
-                pause(ROUND_MILLIS);
+                connector.pause(ROUND_MILLIS);
             } else if (offset(source) == offset) {
                 // Both servers were read at the same offset, so every mismatch is certain.
                 return mismatches(open, false);
@@ -163,17 +162,13 @@ final class ServerPair {
                 throw ToolException.failed(target.address() + " did not catch up with " + source.address() + " within "
                         + timeoutSeconds + " s");
             }
-            pause(POLL_MILLIS);
+            connector.pause(POLL_MILLIS);
         }
     }
 
     private static long offset(ComparedServer server) throws ToolException {
         InfoFields info = server.info("replication");
         return info.number("slave_repl_offset", info.number("master_repl_offset", 0));
-    }
-
-    private void pause(long millis) {
-        timers.timer(millis).toCompletionStage().toCompletableFuture().join();
     }
 
     /** The latest states of a key that has not matched yet. */

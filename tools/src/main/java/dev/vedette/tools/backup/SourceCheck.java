@@ -58,8 +58,6 @@ final class SourceCheck {
 
     /** Prints the report and returns the exit status. */
     static int run(ConnectionOptions options, PrintWriter out) throws ToolException {
-        options.validate();
-
         try (Connector connector = new Connector(options);
                 BlockingConnection source = connector.open();
                 Staging staging = Staging.temporary("check")) {

@@ -5,10 +5,8 @@ import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Quoting;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
-import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,14 +41,6 @@ final class ClusterWriter implements AutoCloseable {
         }
     }
 
-    static byte[] ascii(String word) {
-        return word.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    static int slotOf(byte[] key) {
-        return HashSlot.of(key, 0, key.length);
-    }
-
     void send(int slot, byte[]... command) throws ToolException {
         bySlot[slot].add(command);
     }
@@ -63,7 +53,7 @@ final class ClusterWriter implements AutoCloseable {
 
     /** Loads a function library on every master. */
     void loadLibrary(byte[] code) throws ToolException {
-        sendToAll(ascii("FUNCTION"), ascii("LOAD"), ascii("REPLACE"), code);
+        sendToAll(ByteText.bytes("FUNCTION"), ByteText.bytes("LOAD"), ByteText.bytes("REPLACE"), code);
     }
 
     /** Returns once every command has been acknowledged. */

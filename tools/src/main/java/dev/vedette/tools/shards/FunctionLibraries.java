@@ -34,7 +34,7 @@ record FunctionLibraries(Map<String, String> code) {
             List<Reply> fields = library.elements();
             if (fields.get(fields.lastIndexOf(Reply.Bulk.of("library_code")) + 1)
                     instanceof Reply.Bulk(byte[] source)) {
-                code.put(NodeConnections.fields(library).getOrDefault("library_name", ""), ByteText.of(source));
+                code.put(library.fields().getOrDefault("library_name", ""), ByteText.of(source));
             }
         }
         return new FunctionLibraries(code);

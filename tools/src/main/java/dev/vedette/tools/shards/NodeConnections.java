@@ -52,20 +52,15 @@ final class NodeConnections implements AutoCloseable {
 
     /** @param out receives the reasons for long waits */
     NodeConnections(CredentialOptions access, PrintWriter out) throws ToolException {
-        this(connector(access), access, out);
+        this(new Connector(access), out);
     }
 
     /** Takes ownership of the connector. */
-    NodeConnections(Connector connector, CredentialOptions access, PrintWriter out) {
+    NodeConnections(Connector connector, PrintWriter out) {
         this.connector = connector;
-        this.timeoutSeconds = access.timeoutSeconds();
-        this.tls = access.usesTls();
+        this.timeoutSeconds = connector.access().timeoutSeconds();
+        this.tls = connector.access().usesTls();
         this.out = out;
-    }
-
-    private static Connector connector(CredentialOptions access) throws ToolException {
-        access.validate();
-        return new Connector(access);
     }
 
     /** Opens a connection that the caller owns. Thread-safe. */
@@ -172,7 +167,7 @@ final class NodeConnections implements AutoCloseable {
                     .toList();
         }
         return connector.monitoredReplicas().stream()
-                .map(NodeConnections::fields)
+                .map(Reply::fields)
                 .map(replica -> new NodeAddress(
                         replica.getOrDefault("ip", ""), (int) InfoFields.whole(replica.getOrDefault("port", ""), 0)))
                 .toList();
@@ -270,7 +265,7 @@ final class NodeConnections implements AutoCloseable {
 
     /** Returns the value of a directive, or an empty string if the node does not reveal it. */
     String setting(NodeAddress node, String directive) throws ToolException {
-        return fields(send(node, "CONFIG", "GET", directive)).getOrDefault(directive, "");
+        return send(node, "CONFIG", "GET", directive).fields().getOrDefault(directive, "");
     }
 
     /** Returns the number of keys by database name, such as {@code db0}. */
@@ -287,19 +282,7 @@ final class NodeConnections implements AutoCloseable {
 
     /** Waits between two polls. */
     void pause(long millis) {
-        connector.timer(millis).await();
-    }
-
-    /** Converts a reply of alternating names and values. */
-    static Map<String, String> fields(Reply pairs) {
-        Map<String, String> fields = new HashMap<>();
-        List<Reply> elements = pairs.elements();
-        for (int i = 0; i + 1 < elements.size(); i += 2) {
-            fields.put(
-                    String.valueOf(elements.get(i).text()),
-                    String.valueOf(elements.get(i + 1).text()));
-        }
-        return fields;
+        connector.pause(millis);
     }
 
     /** Returns the command followed by the first and last slot of each range. */

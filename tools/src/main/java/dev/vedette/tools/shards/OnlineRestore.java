@@ -1,9 +1,11 @@
 package dev.vedette.tools.shards;
 
 import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -139,8 +141,8 @@ final class OnlineRestore {
     private void write() throws ToolException {
         ProgressBar bar = new ProgressBar(out);
         try (ClusterWriter writer = new ClusterWriter(nodes, masters)) {
-            writer.sendToAll(ClusterWriter.ascii("FLUSHALL"), ClusterWriter.ascii("SYNC"));
-            writer.sendToAll(ClusterWriter.ascii("FUNCTION"), ClusterWriter.ascii("FLUSH"));
+            writer.sendToAll(ByteText.bytes("FLUSHALL"), ByteText.bytes("SYNC"));
+            writer.sendToAll(ByteText.bytes("FUNCTION"), ByteText.bytes("FLUSH"));
             writer.flush();
             for (BackupManifest.Part part : parts) {
                 RdbKeys.read(part.file(), receiver(part.slots(), writer, bar));
@@ -155,13 +157,13 @@ final class OnlineRestore {
         return new RdbKeys.Receiver() {
             @Override
             public void key(int database, byte[][] command) throws ToolException {
-                int slot = ClusterWriter.slotOf(command[1]);
+                int slot = HashSlot.of(command[1]);
                 if (!slots.contains(slot)) {
                     return;
                 }
                 if (database != selectedDatabase) {
                     selectedDatabase = database;
-                    writer.sendToAll(ClusterWriter.ascii("SELECT"), ClusterWriter.ascii(Integer.toString(database)));
+                    writer.sendToAll(ByteText.bytes("SELECT"), ByteText.bytes(Integer.toString(database)));
                 }
                 writer.send(slot, command);
                 if (++keysSent % KEYS_PER_UPDATE == 0 || keysSent == needs.keys()) {

@@ -200,7 +200,7 @@ final class Resharding {
     private Map<String, String> status(NodeAddress node, String id) throws ToolException {
         List<Reply> tasks =
                 nodes.call(node, "CLUSTER", "MIGRATION", "STATUS", "ID", id).elements();
-        return tasks.isEmpty() ? Map.of() : NodeConnections.fields(tasks.getFirst());
+        return tasks.isEmpty() ? Map.of() : tasks.getFirst().fields();
     }
 
     private void show(long slotsOfThisMove) {

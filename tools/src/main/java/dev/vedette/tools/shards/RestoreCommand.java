@@ -1,11 +1,12 @@
 package dev.vedette.tools.shards;
 
 import dev.vedette.client.BlockingConnection;
+import dev.vedette.client.Endpoint;
+import dev.vedette.tools.backup.ConnectionOptions;
 import dev.vedette.tools.backup.Connector;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.OfflineRestore;
 import dev.vedette.tools.backup.RestoreSource;
-import dev.vedette.tools.backup.RestoreTarget;
 import dev.vedette.tools.backup.Staging;
 import dev.vedette.tools.backup.Tool;
 import dev.vedette.tools.backup.ToolException;
@@ -46,7 +47,7 @@ public final class RestoreCommand extends Tool {
     private @Nullable Path directory;
 
     @Mixin
-    private final RestoreTarget target = new RestoreTarget();
+    private final ConnectionOptions target = new ConnectionOptions();
 
     @Option(
             names = {"-y", "--yes"},
@@ -70,14 +71,15 @@ public final class RestoreCommand extends Tool {
 
     @Override
     protected int run(PrintWriter out) throws ToolException {
+        // There is no default address, because a restore deletes data.
         if (!target.isGiven()) {
             CredentialOptions.require(!dryRun, "--dry-run needs a running deployment; 'vedette check' verifies a file");
             new OfflineRestore(source).run(directory, out);
             return 0;
         }
         CredentialOptions.require(directory == null, "specify either --dir or a running deployment");
-        Connector connector = target.connector();
-        try (NodeConnections nodes = new NodeConnections(connector, target.access(), out);
+        Connector connector = new Connector(target);
+        try (NodeConnections nodes = new NodeConnections(connector, out);
                 Staging staging = Staging.in(Path.of(System.getProperty("java.io.tmpdir")), "restore")) {
             List<BackupManifest.Part> parts = verify(staging, out);
             OnlineRestore restore = new OnlineRestore(nodes, address(connector), parts, out);
@@ -96,9 +98,9 @@ public final class RestoreCommand extends Tool {
         }
     }
 
-    private NodeAddress address(Connector connector) throws ToolException {
+    private static NodeAddress address(Connector connector) throws ToolException {
         try (BlockingConnection server = connector.open()) {
-            return target.isUnixSocket()
+            return server.endpoint() instanceof Endpoint.Unix
                     ? new NodeAddress(server.address(), NodeAddress.UNIX_SOCKET)
                     : NodeAddress.parse(server.address());
         }

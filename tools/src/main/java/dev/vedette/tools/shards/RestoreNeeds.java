@@ -2,9 +2,11 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ final class RestoreNeeds implements RdbKeys.Receiver {
 
     @Override
     public void key(int database, byte[][] command) {
-        int slot = ClusterWriter.slotOf(command[1]);
+        int slot = HashSlot.of(command[1]);
         if (slots.contains(slot)) {
             int longest = Stream.of(command)
                     .mapToInt(argument -> argument.length)
@@ -93,11 +95,11 @@ final class RestoreNeeds implements RdbKeys.Receiver {
                 NodeConnections.utf8("FLUSHALL"),
                 NodeConnections.utf8("FUNCTION", "FLUSH"),
                 NodeConnections.utf8("FUNCTION", "LOAD", "")));
-        byte[] zero = ClusterWriter.ascii("0");
+        byte[] zero = ByteText.bytes("0");
         samples.forEach((slot, key) -> {
             if (master.slots().contains(slot)) {
-                commands.add(new byte[][] {ClusterWriter.ascii("SET"), key, zero});
-                commands.add(new byte[][] {ClusterWriter.ascii("RESTORE"), key, zero, zero});
+                commands.add(new byte[][] {ByteText.bytes("SET"), key, zero});
+                commands.add(new byte[][] {ByteText.bytes("RESTORE"), key, zero, zero});
             }
         });
         // A connection of its own never reconnects, so no command can run outside the transaction. Closing it discards

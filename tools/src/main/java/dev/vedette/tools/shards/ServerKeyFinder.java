@@ -27,10 +27,9 @@ final class ServerKeyFinder implements StreamRouter.KeyFinder {
             if (command.length > 1 && hasSingleKey(ByteText.of(command[0]))) {
                 return List.of(command[1]);
             }
-            Reply keys = server.call(Stream.concat(
-                            Stream.of(ClusterWriter.ascii("COMMAND"), ClusterWriter.ascii("GETKEYS")),
-                            Stream.of(command))
-                    .toArray(byte[][]::new));
+            Reply keys = server.call(
+                    Stream.concat(Stream.of(ByteText.bytes("COMMAND"), ByteText.bytes("GETKEYS")), Stream.of(command))
+                            .toArray(byte[][]::new));
             return keys.elements().stream()
                     .flatMap(key -> key instanceof Reply.Bulk(byte[] bytes) ? Stream.of(bytes) : Stream.empty())
                     .toList();

@@ -3,6 +3,7 @@ package dev.vedette.tools.shards;
 import dev.vedette.tools.backup.RdbKeys;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.HashSlot;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,7 +47,7 @@ final class SnapshotLoad implements RdbKeys.Receiver {
             throw ToolException.refused(
                     origin + " has keys in database " + database + ", but a cluster has only database 0");
         }
-        int slot = ClusterWriter.slotOf(command[1]);
+        int slot = HashSlot.of(command[1]);
         if (slots.get(slot)) {
             if (writer != null) {
                 writer.send(slot, command);

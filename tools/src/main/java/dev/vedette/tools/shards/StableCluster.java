@@ -2,6 +2,7 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.info.InfoFields;
 import dev.vedette.tools.backup.ToolException;
+import dev.vedette.wire.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ final class StableCluster {
     /** Returns the fields of the node's migrations in progress. Empty for a server without CLUSTER MIGRATION. */
     static List<Map<String, String>> migrations(NodeConnections nodes, NodeAddress node) throws ToolException {
         return nodes.send(node, "CLUSTER", "MIGRATION", "STATUS", "ALL").elements().stream()
-                .map(NodeConnections::fields)
+                .map(Reply::fields)
                 .filter(task -> !ENDED.contains(task.getOrDefault("state", "")))
                 .toList();
     }

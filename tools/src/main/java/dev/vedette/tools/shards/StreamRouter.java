@@ -3,6 +3,7 @@ package dev.vedette.tools.shards;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.HashSlot;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -75,21 +76,20 @@ final class StreamRouter {
             case "del", "unlink" -> {
                 for (int i = 1; i < command.length; i++) {
                     // A master also deletes its leftover keys of slots that another shard now owns.
-                    if (sourceSlots.contains(ClusterWriter.slotOf(command[i]))) {
-                        writer.send(ClusterWriter.slotOf(command[i]), command[0], command[i]);
+                    if (sourceSlots.contains(HashSlot.of(command[i]))) {
+                        writer.send(HashSlot.of(command[i]), command[0], command[i]);
                     }
                 }
             }
             // MSETNX is in the stream only if it has set all its keys.
             case "mset", "msetnx" -> {
                 for (int i = 1; i + 1 < command.length; i += 2) {
-                    writer.send(
-                            ClusterWriter.slotOf(command[i]), ClusterWriter.ascii("SET"), command[i], command[i + 1]);
+                    writer.send(HashSlot.of(command[i]), ByteText.bytes("SET"), command[i], command[i + 1]);
                 }
             }
             default -> {
                 int[] slots = finder.keysOf(command).stream()
-                        .mapToInt(ClusterWriter::slotOf)
+                        .mapToInt(HashSlot::of)
                         .distinct()
                         .toArray();
                 require(slots.length > 0, command, "the target does not know this command or its keys");

@@ -2,10 +2,12 @@ package dev.vedette.tools.shards;
 
 import dev.vedette.client.BlockingConnection;
 import dev.vedette.info.InfoFields;
+import dev.vedette.syntax.ByteText;
 import dev.vedette.tools.backup.ConvertCommand;
 import dev.vedette.tools.backup.CredentialOptions;
 import dev.vedette.tools.backup.ToolException;
 import dev.vedette.topology.SlotSet;
+import dev.vedette.wire.resp.HashSlot;
 import dev.vedette.wire.resp.Reply;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -71,9 +73,9 @@ final class TransferTarget implements AutoCloseable {
         for (Member master : inImportMode) {
             writer.send(
                     master.slots().first(),
-                    ClusterWriter.ascii("CLIENT"),
-                    ClusterWriter.ascii("IMPORT-SOURCE"),
-                    ClusterWriter.ascii("ON"));
+                    ByteText.bytes("CLIENT"),
+                    ByteText.bytes("IMPORT-SOURCE"),
+                    ByteText.bytes("ON"));
         }
         return writer;
     }
@@ -133,12 +135,12 @@ final class TransferTarget implements AutoCloseable {
     private static void delete(List<Reply> keys, SlotSet slots, boolean sourceIsEmpty, ClusterWriter writer)
             throws ToolException {
         for (Reply found : keys) {
-            if (found instanceof Reply.Bulk(byte[] key) && slots.contains(ClusterWriter.slotOf(key))) {
+            if (found instanceof Reply.Bulk(byte[] key) && slots.contains(HashSlot.of(key))) {
                 if (sourceIsEmpty) {
                     throw ToolException.failed(
                             "a source master has returned without its keys; the target keeps them, and may have the only copy");
                 }
-                writer.send(ClusterWriter.slotOf(key), ClusterWriter.ascii("UNLINK"), key);
+                writer.send(HashSlot.of(key), ByteText.bytes("UNLINK"), key);
             }
         }
     }

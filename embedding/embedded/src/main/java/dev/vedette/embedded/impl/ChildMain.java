@@ -60,14 +60,7 @@ public final class ChildMain {
     }
 
     /** Forwards all records to the parent's logger of the same name, which applies its own threshold. */
-    private static final class ParentLogger implements System.Logger {
-
-        private final String name;
-
-        ParentLogger(String name) {
-            this.name = name;
-        }
-
+    private record ParentLogger(String name) implements System.Logger {
         @Override
         public String getName() {
             return name;

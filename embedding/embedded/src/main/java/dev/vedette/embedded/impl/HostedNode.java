@@ -7,30 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A node of a {@link HostedDeployment}. Requests identify it by its port. */
-final class HostedNode implements VedetteNode {
-
-    private final HostedDeployment deployment;
-    private final String kind;
-    private final int port;
-    private final Path directory;
-    private final @Nullable String password;
-
-    HostedNode(HostedDeployment deployment, String kind, int port, Path directory, @Nullable String password) {
-        this.deployment = deployment;
-        this.kind = kind;
-        this.port = port;
-        this.directory = directory;
-        this.password = password;
-    }
+record HostedNode(
+        HostedDeployment deployment,
+        String kind,
+        int port,
+        Path directory,
+        @Nullable String password) implements VedetteNode {
 
     @Override
     public String host() {
         return "127.0.0.1";
-    }
-
-    @Override
-    public int port() {
-        return port;
     }
 
     @Override
@@ -41,11 +27,6 @@ final class HostedNode implements VedetteNode {
     @Override
     public URI uri() {
         return ClientSettings.uri("redis", password, address());
-    }
-
-    @Override
-    public Path directory() {
-        return directory;
     }
 
     @Override

@@ -42,8 +42,9 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
     }
 
     private Claim claimOfSentinel(DeployedNode sentinel) throws IOException {
-        Map<String, String> view = Queries.fields(
-                Queries.sentinel(sentinel, plan.masterName(), "MASTER").getFirst());
+        Map<String, String> view = Queries.sentinel(sentinel, plan.masterName(), "MASTER")
+                .getFirst()
+                .fields();
         for (DeployedNode server : servers) {
             if (server.port() == number(view, "port")) {
                 return new Claim(server, number(view, "config-epoch"));
@@ -100,7 +101,7 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
     void checkSentinels(DeployedNode master) throws IOException {
         for (DeployedNode sentinel : peersOf(master, sentinels)) {
             List<Reply> replies = Queries.sentinel(sentinel, plan.masterName(), "MASTER", "REPLICAS", "SENTINELS");
-            Map<String, String> view = Queries.fields(replies.get(0));
+            Map<String, String> view = replies.get(0).fields();
             require(number(view, "port") == master.port(), sentinel, "announces another master");
             require(isHealthy(view, "master"), sentinel, "does not see the master as healthy");
             Map<Long, Map<String, String>> others = byPort(replies.get(1));
@@ -129,7 +130,7 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
             for (DeployedNode sentinel : peersOf(master, sentinels)) {
                 Reply status = Queries.sentinel(sentinel, plan.masterName(), "QUORUM STATUS")
                         .getFirst();
-                String state = Queries.fields(status).get("state");
+                String state = status.fields().get("state");
                 require("ok".equals(state), sentinel, "is in the voter state " + state);
             }
         }
@@ -154,7 +155,7 @@ record DeploymentRoles(Plan plan, List<DeployedNode> servers, List<DeployedNode>
     private static Map<Long, Map<String, String>> byPort(Reply instances) {
         Map<Long, Map<String, String>> views = new HashMap<>();
         for (Reply instance : instances.elements()) {
-            Map<String, String> view = Queries.fields(instance);
+            Map<String, String> view = instance.fields();
             views.put(number(view, "port"), view);
         }
         return views;

@@ -38,7 +38,8 @@ final class Queries {
     }
 
     static Map<String, String> info(DeployedNode server, String section) throws IOException {
-        String info = text(server(server, List.of(List.of("INFO", section))));
+        String info =
+                String.valueOf(server(server, List.of(List.of("INFO", section))).text());
         Map<String, String> fields = new HashMap<>();
         InfoFields.parse(info).sections().values().forEach(fields::putAll);
         return fields;
@@ -60,20 +61,6 @@ final class Queries {
         } catch (IOException | RejectedExecutionException e) {
             throw failed(sentinel, e);
         }
-    }
-
-    /** Converts a reply of alternating names and values. */
-    static Map<String, String> fields(Reply reply) {
-        Map<String, String> fields = new HashMap<>();
-        List<Reply> elements = reply.elements();
-        for (int i = 0; i + 1 < elements.size(); i += 2) {
-            fields.put(text(elements.get(i)), text(elements.get(i + 1)));
-        }
-        return fields;
-    }
-
-    private static String text(Reply reply) {
-        return String.valueOf(reply.text());
     }
 
     private static Reply checked(Reply reply) throws IOException {

@@ -3,6 +3,7 @@ package dev.vedette.wire.resp;
 import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -152,6 +153,18 @@ public sealed interface Reply {
             case BigNumber b -> List.of();
             case Verbatim v -> List.of();
         };
+    }
+
+    /** Returns the {@link #text} of elements that alternate between names and values. */
+    default java.util.Map<String, String> fields() {
+        java.util.Map<String, String> fields = new HashMap<>();
+        List<Reply> elements = elements();
+        for (int i = 0; i + 1 < elements.size(); i += 2) {
+            fields.put(
+                    String.valueOf(elements.get(i).text()),
+                    String.valueOf(elements.get(i + 1).text()));
+        }
+        return fields;
     }
 
     default boolean isError() {
