@@ -18,11 +18,11 @@
     <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>replication-verticle</artifactId></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -33,7 +33,7 @@ class DirectionsTest {
     private static final String SENTINEL = "dev.vedette.sentinel..";
     private static final String CONSOLE = "dev.vedette.console..";
     private static final String LIBRARIES =
-            "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client]..";
+            "dev.vedette.[wire|file|syntax|net|bus|info|metrics|config|commands|acl|machine|keyspace|lua|client|socket]..";
     private static final String EXTENSIONS = "dev.vedette.[json|probabilistic]..";
     private static final String EXTENSION_INTERFACE = "dev.vedette.store.extension";
     private static final String LAUNCHER = "dev.vedette.launcher..";

@@ -51,6 +51,7 @@ public final class BlockingConnection implements AutoCloseable {
         this.timeoutMillis = timeoutMillis;
         connection.onMessage(this::enqueue);
         connection.onLost(this::end);
+        context.exceptionHandler(connection::fail);
     }
 
     /**
@@ -118,6 +119,9 @@ public final class BlockingConnection implements AutoCloseable {
         if (reply.isEmpty()) {
             replies.add(reply);
             Throwable cause = Objects.requireNonNull(endCause);
+            if (cause instanceof OutOfMemoryError full) {
+                throw full;
+            }
             throw new IOException(describe(cause), cause);
         }
         if (paused && replies.isEmpty()) {
@@ -125,11 +129,6 @@ public final class BlockingConnection implements AutoCloseable {
             onEventLoop(connection::resume);
         }
         return reply.get();
-    }
-
-    /** Returns true once the connection has ended. Received replies may still be unread. */
-    public boolean hasEnded() {
-        return endCause != null;
     }
 
     @Override
@@ -160,7 +159,7 @@ public final class BlockingConnection implements AutoCloseable {
 
     /** Pauses before it adds the reply, so the reader of that reply sees the pause and resumes. */
     private void enqueue(Reply reply) {
-        if (hasEnded()) {
+        if (endCause != null) {
             return;
         }
         if (replies.isEmpty()) {

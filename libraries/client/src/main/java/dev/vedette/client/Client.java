@@ -1,6 +1,5 @@
 package dev.vedette.client;
 
-import dev.vedette.net.HostNames;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.tls.Encryption;
 import io.vertx.core.Future;

@@ -243,8 +243,9 @@ public final class Connection {
                 }
             }
             sendBacklog();
-        } catch (ProtocolException invalid) {
-            fail(invalid);
+        } catch (ProtocolException | OutOfMemoryError unreadable) {
+            // After a lost reply, each later one would be matched to the wrong command.
+            fail(unreadable);
         }
     }
 }

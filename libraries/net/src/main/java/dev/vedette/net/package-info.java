@@ -1,6 +1,6 @@
 /**
- * Protocol-independent socket handling: pausing a listener that cannot accept, connecting by host name, and access to
- * Vert.x's internals. Each handler belongs to the event loop of its channel; name lookups run on their own threads.
+ * Protocol-independent socket handling: pausing a listener that cannot accept, and access to
+ * Vert.x's internals. Each handler belongs to the event loop of its channel.
  */
 @ApiStatus.Internal
 @NullMarked

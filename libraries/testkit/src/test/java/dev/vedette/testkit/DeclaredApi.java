@@ -57,8 +57,8 @@ public final class DeclaredApi {
     }
 
     /**
-     * Fails unless the declared API is kept, the rest is marked internal, every public field is final, and only the adapters
-     * use Vert.x's internals.
+     * Fails unless the declared API is kept, the rest is marked internal, every public field is final, only the adapters
+     * use Vert.x's internals, and {@link ClientSockets} holds.
      */
     public void check() {
         assertSubset(declared, exposed, "Declared API is missing or marked internal; restore it:");
@@ -67,6 +67,7 @@ public final class DeclaredApi {
                 declared,
                 "Mark these or their packages @ApiStatus.Internal, or list them in docs/reference/api:");
         VertxInternalsRule.check(classes);
+        ClientSockets.check(classes);
         fields().that()
                 .arePublic()
                 .should()

@@ -1,4 +1,4 @@
-package dev.vedette.net;
+package dev.vedette.client;
 
 import io.netty.util.NetUtil;
 import io.vertx.core.Context;
@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * resolver reads {@code /etc/hosts} once, caches DNS replies and ignores {@code nsswitch.conf}. The scripts in {@code bin/}
  * also turn off the JVM's cache, with {@code security.properties}. Thread-safe.
  */
-public final class HostNames {
+final class HostNames {
 
     /** Lookups in progress. Callers share them, so an unresponsive name server blocks one thread per name. */
     private static final Map<String, CompletableFuture<List<InetAddress>>> PENDING = new ConcurrentHashMap<>();
@@ -31,7 +31,7 @@ public final class HostNames {
      * Connects to the first address of the host that accepts. Never blocks; the future completes on the caller's context.
      * The socket's remote address keeps the host name.
      */
-    public static Future<NetSocket> connect(NetClient client, String host, int port) {
+    static Future<NetSocket> connect(NetClient client, String host, int port) {
         if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
             return client.connect(port, host);
         }
