@@ -1,5 +1,6 @@
 package dev.vedette.store.command;
 
+import org.jetbrains.annotations.ApiStatus;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.ValueType;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param high true for a list's tail or the highest scores
  * @param count maximum number of elements; 0 pops one element and selects the flat reply format of BLPOP and BZPOPMIN
  */
+@ApiStatus.Internal
 public record MultiPop(int firstKey, int endKey, boolean high, long count) {
 
     /** Pops from one key argument and replies. Returns false if the key is missing or WRONGTYPE has been sent. */

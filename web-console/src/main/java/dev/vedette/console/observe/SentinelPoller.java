@@ -121,14 +121,14 @@ public final class SentinelPoller {
                         answer.apply("SENTINELS"),
                         answer.apply("CKQUORUM"))
                 .compose(all -> {
-                    Map<String, String> master = fields(all.resultAt(0));
+                    Map<String, String> master = all.<Reply>resultAt(0).fields();
                     if (master.isEmpty()
                             || all.<Reply>resultAt(1).isError()
                             || all.<Reply>resultAt(2).isError()) {
                         return Future.failedFuture("no answer about " + name);
                     }
                     Reply quorum = all.resultAt(3);
-                    String problem = quorum.isError() && text(quorum).startsWith("NOQUORUM") ? text(quorum) : "";
+                    String problem = quorum instanceof Reply.Error(String error) && error.startsWith("NOQUORUM") ? error : "";
                     return Future.succeededFuture(new MemberList(
                             name,
                             id(master),
@@ -148,7 +148,7 @@ public final class SentinelPoller {
 
     private static List<Entry> entries(Reply reply) {
         return reply.elements().stream()
-                .map(SentinelPoller::fields)
+                .map(Reply::fields)
                 .filter(fields -> fields.containsKey("port"))
                 .limit(DeploymentState.NODES_MAX)
                 .map(fields -> new Entry(
@@ -161,19 +161,5 @@ public final class SentinelPoller {
 
     private static String id(Map<String, String> fields) {
         return NodeId.of(fields.getOrDefault("ip", ""), fields.getOrDefault("port", ""));
-    }
-
-    /** Converts a map reply or a flat list of names and values to a map. */
-    private static Map<String, String> fields(Reply reply) {
-        Map<String, String> fields = new HashMap<>();
-        List<Reply> items = reply.isError() ? List.of() : reply.elements();
-        for (int i = 0; i + 1 < items.size(); i += 2) {
-            fields.put(text(items.get(i)), text(items.get(i + 1)));
-        }
-        return fields;
-    }
-
-    private static String text(Reply reply) {
-        return reply instanceof Reply.Error error ? error.value() : String.valueOf(reply.text());
     }
 }

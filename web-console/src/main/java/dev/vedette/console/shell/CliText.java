@@ -21,7 +21,7 @@ final class CliText {
         }
         StringBuilder out = new StringBuilder();
         append(out, reply, "");
-        return out.substring(0, out.length() - 1);
+        return out.toString();
     }
 
     private static void append(StringBuilder out, Reply reply, String indent) {
@@ -36,24 +36,11 @@ final class CliText {
             case Reply.Null nothing -> out.append("(nil)");
             case Reply.Bulk bulk -> out.append(Quoting.quote(bulk.bytes()));
             case Reply.Verbatim text -> out.append(text.value());
-            case Reply.Array array -> {
-                aggregate(out, reply, ')', "(empty array)", indent);
-                return;
-            }
-            case Reply.Push push -> {
-                aggregate(out, reply, ')', "(empty push)", indent);
-                return;
-            }
-            case Reply.Set set -> {
-                aggregate(out, reply, '~', "(empty set)", indent);
-                return;
-            }
-            case Reply.Map map -> {
-                aggregate(out, reply, '#', "(empty hash)", indent);
-                return;
-            }
+            case Reply.Array array -> aggregate(out, reply, ')', "(empty array)", indent);
+            case Reply.Push push -> aggregate(out, reply, ')', "(empty push)", indent);
+            case Reply.Set set -> aggregate(out, reply, '~', "(empty set)", indent);
+            case Reply.Map map -> aggregate(out, reply, '#', "(empty hash)", indent);
         }
-        out.append('\n');
     }
 
     private static void aggregate(StringBuilder out, Reply many, char mark, String empty, String indent) {
@@ -61,7 +48,7 @@ final class CliText {
         int perItem = many instanceof Reply.Map ? 2 : 1;
         int count = items.size() / perItem;
         if (count == 0) {
-            out.append(empty).append('\n');
+            out.append(empty);
             return;
         }
         int width = String.valueOf(count).length();
@@ -69,7 +56,7 @@ final class CliText {
         for (int i = 0; i < count; i++) {
             // The parent has already written the indent of the first line.
             String number = String.valueOf(i + 1);
-            out.append(i == 0 ? "" : indent)
+            out.append(i == 0 ? "" : "\n" + indent)
                     .append(" ".repeat(width - number.length()))
                     .append(number)
                     .append(mark)
@@ -77,7 +64,6 @@ final class CliText {
             append(out, items.get(i * perItem), deeper);
             if (perItem == 2) {
                 Reply value = items.get(i * 2 + 1);
-                out.setLength(out.length() - 1);
                 out.append(" => ");
                 if (hasSeveralLines(value)) {
                     out.append('\n').append(deeper);

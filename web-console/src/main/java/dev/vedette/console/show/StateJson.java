@@ -37,14 +37,11 @@ final class StateJson {
     private final boolean readOnly;
     private long version;
     private @Nullable ClusterView view;
-    private @Nullable Headline headline;
+    private JsonObject overview = new JsonObject();
     private Map<String, JsonObject> nodes = new LinkedHashMap<>();
     private Map<String, InfoFields> infos = new HashMap<>();
     private final Map<String, Long> samplesSent = new HashMap<>();
     private Map<Long, FailoverRecord> failovers = new HashMap<>();
-    private JsonArray families = new JsonArray();
-    private JsonArray clusters = new JsonArray();
-    private JsonArray shownConditions = new JsonArray();
     private long nextEvent;
 
     StateJson(DeploymentState state, boolean readOnly) {
@@ -63,26 +60,16 @@ final class StateJson {
                 .put("base", version)
                 .put("now", next.nowMillis());
         List<Condition> conditions = Conditions.of(next);
-        Headline nextHeadline = Headline.of(next, conditions);
-        if (!nextHeadline.equals(headline)) {
-            delta.put("headline", headline(nextHeadline));
-        }
-        JsonArray nextClusters = ShardJson.of(next);
-        if (!nextClusters.equals(clusters)) {
-            clusters = nextClusters;
-            delta.put("clusters", clusters);
-        }
-        JsonArray nextFamilies = ConditionJson.families(next, conditions);
-        if (!nextFamilies.equals(families)) {
-            families = nextFamilies;
-            delta.put("families", families);
-        }
-        JsonArray nextConditions =
-                new JsonArray(conditions.stream().map(ConditionJson::of).toList());
-        if (!nextConditions.equals(shownConditions)) {
-            shownConditions = nextConditions;
-            delta.put("conditions", shownConditions);
-        }
+JsonObject nextOverview = new JsonObject()
+.put("headline", headline(Headline.of(next, conditions)))
+.put("clusters", ShardJson.of(next))
+.put("families", ConditionJson.families(next, conditions))
+.put("conditions", new JsonArray(conditions.stream().map(ConditionJson::of).toList()));
+for (Map.Entry<String, Object> part : nextOverview) {
+if (!part.getValue().equals(overview.getValue(part.getKey(), new JsonArray()))) {
+delta.put(part.getKey(), part.getValue());
+}
+}
         Map<String, JsonObject> nextNodes = new LinkedHashMap<>();
         Map<String, InfoFields> nextInfos = new HashMap<>();
         JsonArray changed = new JsonArray();
@@ -137,7 +124,7 @@ final class StateJson {
         infos = nextInfos;
         failovers = nextFailovers;
         view = next;
-        headline = nextHeadline;
+        overview = nextOverview;
         version++;
         return delta;
     }
@@ -146,8 +133,7 @@ final class StateJson {
     JsonObject full() {
         JsonObject full = new JsonObject().put("version", version).put("readOnly", readOnly);
         ClusterView present = view;
-        Headline presentHeadline = headline;
-        if (present == null || presentHeadline == null) {
+        if (present == null) {
             return full;
         }
         JsonObject info = new JsonObject();
@@ -163,11 +149,7 @@ final class StateJson {
         JsonArray events = new JsonArray();
         present.events().forEach(e -> events.add(FailoverJson.of(e)));
         return full.put("now", present.nowMillis())
-                .put("headline", headline(presentHeadline))
-                .put("families", families)
-                .put("clusters", clusters)
-                .put("conditions", shownConditions)
-                .put("nodes", allNodes)
+                .mergeIn(overview).put("nodes", allNodes)
                 .put("info", info)
                 .put("samples", samples)
                 .put("failovers", allFailovers)
