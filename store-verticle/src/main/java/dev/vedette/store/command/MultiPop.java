@@ -1,12 +1,12 @@
 package dev.vedette.store.command;
 
-import org.jetbrains.annotations.ApiStatus;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

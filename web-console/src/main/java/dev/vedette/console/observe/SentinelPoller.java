@@ -128,7 +128,8 @@ public final class SentinelPoller {
                         return Future.failedFuture("no answer about " + name);
                     }
                     Reply quorum = all.resultAt(3);
-                    String problem = quorum instanceof Reply.Error(String error) && error.startsWith("NOQUORUM") ? error : "";
+                    String problem =
+                            quorum instanceof Reply.Error(String error) && error.startsWith("NOQUORUM") ? error : "";
                     return Future.succeededFuture(new MemberList(
                             name,
                             id(master),

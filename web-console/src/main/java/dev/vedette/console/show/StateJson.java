@@ -60,16 +60,18 @@ final class StateJson {
                 .put("base", version)
                 .put("now", next.nowMillis());
         List<Condition> conditions = Conditions.of(next);
-JsonObject nextOverview = new JsonObject()
-.put("headline", headline(Headline.of(next, conditions)))
-.put("clusters", ShardJson.of(next))
-.put("families", ConditionJson.families(next, conditions))
-.put("conditions", new JsonArray(conditions.stream().map(ConditionJson::of).toList()));
-for (Map.Entry<String, Object> part : nextOverview) {
-if (!part.getValue().equals(overview.getValue(part.getKey(), new JsonArray()))) {
-delta.put(part.getKey(), part.getValue());
-}
-}
+        JsonObject nextOverview = new JsonObject()
+                .put("headline", headline(Headline.of(next, conditions)))
+                .put("clusters", ShardJson.of(next))
+                .put("families", ConditionJson.families(next, conditions))
+                .put(
+                        "conditions",
+                        new JsonArray(conditions.stream().map(ConditionJson::of).toList()));
+        for (Map.Entry<String, Object> part : nextOverview) {
+            if (!part.getValue().equals(overview.getValue(part.getKey(), new JsonArray()))) {
+                delta.put(part.getKey(), part.getValue());
+            }
+        }
         Map<String, JsonObject> nextNodes = new LinkedHashMap<>();
         Map<String, InfoFields> nextInfos = new HashMap<>();
         JsonArray changed = new JsonArray();
@@ -149,7 +151,8 @@ delta.put(part.getKey(), part.getValue());
         JsonArray events = new JsonArray();
         present.events().forEach(e -> events.add(FailoverJson.of(e)));
         return full.put("now", present.nowMillis())
-                .mergeIn(overview).put("nodes", allNodes)
+                .mergeIn(overview)
+                .put("nodes", allNodes)
                 .put("info", info)
                 .put("samples", samples)
                 .put("failovers", allFailovers)

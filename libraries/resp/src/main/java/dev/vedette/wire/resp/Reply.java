@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A RESP reply. Its byte arrays are shared without copying and must not be modified. */
@@ -156,6 +157,7 @@ public sealed interface Reply {
     }
 
     /** Returns the {@link #text} of elements that alternate between names and values. */
+    @ApiStatus.Internal
     default java.util.Map<String, String> fields() {
         java.util.Map<String, String> fields = new HashMap<>();
         List<Reply> elements = elements();
