@@ -1,6 +1,7 @@
 package dev.vedette.json;
 
 import dev.vedette.syntax.Decimals;
+import dev.vedette.syntax.Doubles;
 import java.math.BigDecimal;
 
 /**
@@ -31,23 +32,9 @@ final class Numbers {
 
     static double toDouble(Node number) {
         Packed text = number.flatten();
-        if (text.length() > EXACT_DIGITS) {
-            return Double.parseDouble(text.toString());
-        }
-        // The digits and the power of ten are exact doubles, so their quotient is rounded correctly.
-        boolean negative = text.bytes[text.from] == '-';
-        long digits = 0;
-        long divisor = 0;
-        for (int at = text.from + (negative ? 1 : 0); at < text.to; at++) {
-            byte b = text.bytes[at];
-            if (b == 'e') {
-                return Double.parseDouble(text.toString());
-            }
-            digits = b == '.' ? digits : 10 * digits + b - '0';
-            divisor = b == '.' ? 1 : 10 * divisor;
-        }
-        double magnitude = (double) digits / Math.max(1, divisor);
-        return negative ? -magnitude : magnitude;
+        return text.length() > EXACT_DIGITS
+                ? Double.parseDouble(text.toString())
+                : Doubles.parseBound(text.bytes, text.from, text.length());
     }
 
     static Packed of(long value) {

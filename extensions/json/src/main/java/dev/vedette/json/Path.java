@@ -1,8 +1,6 @@
 package dev.vedette.json;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.vedette.syntax.ByteText;
 import java.util.List;
 
 /**
@@ -43,6 +41,6 @@ record Path(String text, boolean legacy, List<Selector.Segment> segments) {
     /** Shortens text for an error reply, and converts it to a byte string. */
     static String quoted(String text) {
         String shown = text.length() <= QUOTED_MAX ? text : text.substring(0, QUOTED_MAX) + "...";
-        return new String(shown.getBytes(UTF_8), ISO_8859_1);
+        return ByteText.encode(shown);
     }
 }

@@ -130,7 +130,7 @@ public final class AclCommands {
     }
 
     private static Reply tooManyArguments(Args args) {
-        return error("unknown subcommand or wrong number of arguments for '" + args.latin(1) + "'. Try ACL HELP.");
+        return ReplyValues.errorWithCode(Errors.subcommandSyntax("ACL", args.latin(1)));
     }
 
     private static Reply okOr(@Nullable String error) {

@@ -1,7 +1,6 @@
 package dev.vedette.acl;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -80,7 +79,7 @@ final class SecurityLog {
 
     /** Returns up to {@code count} entries, newest first. */
     List<Entry> newest(long count) {
-        return new ArrayList<>(entries.stream().limit(Math.max(0, count)).toList());
+        return entries.stream().limit(Math.max(0, count)).toList();
     }
 
     void clear() {

@@ -230,16 +230,9 @@ final class Selector {
             return "~*";
         }
         List<String> patterns = new ArrayList<>();
-        keys.forEach((pattern, kind) -> patterns.add(sign(kind) + pattern));
+        keys.forEach((pattern, kind) ->
+                patterns.add(new AclRule.Keys(pattern, (kind & READ) != 0, (kind & WRITE) != 0).text()));
         return String.join(" ", patterns);
-    }
-
-    private static String sign(int kind) {
-        return switch (kind) {
-            case READ -> "%R~";
-            case WRITE -> "%W~";
-            default -> "~";
-        };
     }
 
     /** Returns the channel rules, separated by spaces. */

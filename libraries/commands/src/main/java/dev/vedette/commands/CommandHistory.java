@@ -1,5 +1,6 @@
 package dev.vedette.commands;
 
+import dev.vedette.file.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ final class CommandHistory {
 
     private static Map<String, List<Change>> read() {
         Map<String, List<Change>> read = new HashMap<>();
-        for (String line : CommandSyntax.rowsOf("command-history.txt")) {
+        for (String line : Resources.lines(CommandHistory.class, "command-history.txt")) {
             int colon = line.indexOf(':');
             String[] words = line.substring(0, colon).split(" ", -1);
             Change change = new Change(words[0], line.substring(colon + 2));

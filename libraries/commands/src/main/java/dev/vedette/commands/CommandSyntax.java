@@ -81,16 +81,11 @@ public final class CommandSyntax {
 
     private static Map<String, CommandSyntax> read() {
         Map<String, CommandSyntax> read = new HashMap<>();
-        for (String line : rowsOf(FILE)) {
+        for (String line : Resources.lines(CommandSyntax.class, FILE)) {
             int end = (line + " ").indexOf(' ');
             read.put(line.substring(0, end), new CommandSyntax(line.substring(end)));
         }
         return read;
-    }
-
-    /** Returns the lines of a resource file in this package, without comments. */
-    static List<String> rowsOf(String name) {
-        return Resources.lines(CommandSyntax.class, name);
     }
 
     // ------------------------------------------------------------------ parsing

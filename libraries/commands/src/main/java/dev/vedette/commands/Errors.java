@@ -69,6 +69,12 @@ public final class Errors {
                 + container.name().toUpperCase(Locale.ROOT) + " HELP.";
     }
 
+    /** Returns the error for a subcommand with an invalid name or argument count. */
+    public static String subcommandSyntax(String container, String subcommand) {
+        return "ERR unknown subcommand or wrong number of arguments for '" + subcommand + "'. Try " + container
+                + " HELP.";
+    }
+
     private static String shorten(String text, int max) {
         return text.length() <= max ? text : text.substring(0, max);
     }

@@ -1,5 +1,7 @@
 package dev.vedette.config;
 
+import dev.vedette.config.ParsedValue.Accepted;
+import dev.vedette.config.ParsedValue.Refused;
 import dev.vedette.file.ConfigurationFile;
 import dev.vedette.syntax.BytePath;
 import dev.vedette.syntax.ByteText;
@@ -23,20 +25,18 @@ public sealed interface CompoundSyntax extends Syntax {
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() == 1 && words.getFirst().isEmpty()) {
-                return ParsedValue.accepted(List.of());
+                return new Accepted(List.of());
             }
             List<Point> points = new ArrayList<>();
             for (int i = 0; i + 1 < words.size(); i += 2) {
                 Long seconds = wholeNumber(words.get(i));
                 Long changes = wholeNumber(words.get(i + 1));
                 if (seconds == null || changes == null || seconds < 1 || changes < 0) {
-                    return ParsedValue.refused("Invalid save parameters");
+                    return new Refused("Invalid save parameters");
                 }
                 points.add(new Point(seconds, (int) Math.min(changes, Integer.MAX_VALUE)));
             }
-            return words.size() % 2 != 0
-                    ? ParsedValue.refused("Invalid save parameters")
-                    : ParsedValue.accepted(List.copyOf(points));
+            return words.size() % 2 != 0 ? new Refused("Invalid save parameters") : new Accepted(List.copyOf(points));
         }
 
         @Override
@@ -86,23 +86,19 @@ public sealed interface CompoundSyntax extends Syntax {
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() % 4 != 0) {
-                return ParsedValue.refused("Wrong number of arguments in buffer limit configuration.");
+                return new Refused("Wrong number of arguments in buffer limit configuration.");
             }
             Limits limits = (Limits) current;
             for (int i = 0; i < words.size(); i += 4) {
                 String type = ByteText.lower(words.get(i));
-                if (!type.equals("normal")
-                        && !type.equals("slave")
-                        && !type.equals("replica")
-                        && !type.equals("pubsub")) {
-                    return ParsedValue.refused("Invalid client class specified in buffer limit configuration.");
+                if (!List.of("normal", "slave", "replica", "pubsub").contains(type)) {
+                    return new Refused("Invalid client class specified in buffer limit configuration.");
                 }
                 Long hard = PlainSyntax.Numeric.memory(words.get(i + 1));
                 Long soft = PlainSyntax.Numeric.memory(words.get(i + 2));
                 Long seconds = wholeNumber(words.get(i + 3));
                 if (hard == null || soft == null || seconds == null || seconds < 0 || seconds > Integer.MAX_VALUE) {
-                    return ParsedValue.refused(
-                            "Error in hard, soft or soft_seconds setting in buffer limit configuration.");
+                    return new Refused("Error in hard, soft or soft_seconds setting in buffer limit configuration.");
                 }
                 Limit limit = new Limit(hard, soft, seconds.intValue());
                 limits = switch (type) {
@@ -111,7 +107,7 @@ public sealed interface CompoundSyntax extends Syntax {
                     default -> new Limits(limits.normal(), limit, limits.pubsub());
                 };
             }
-            return ParsedValue.accepted(limits);
+            return new Accepted(limits);
         }
 
         @Override
@@ -152,18 +148,17 @@ public sealed interface CompoundSyntax extends Syntax {
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() != 3) {
-                return ParsedValue.refused("wrong number of arguments");
+                return new Refused("wrong number of arguments");
             }
             List<Integer> scores = new ArrayList<>();
             for (String word : words) {
                 Long score = wholeNumber(word);
                 if (score == null || score < -2000 || score > 2000) {
-                    return ParsedValue.refused(
-                            "Invalid oom-score-adj-values, elements must be between -2000 and 2000.");
+                    return new Refused("Invalid oom-score-adj-values, elements must be between -2000 and 2000.");
                 }
                 scores.add(score.intValue());
             }
-            return ParsedValue.accepted(List.copyOf(scores));
+            return new Accepted(List.copyOf(scores));
         }
 
         @Override
@@ -187,14 +182,14 @@ public sealed interface CompoundSyntax extends Syntax {
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() != 1) {
-                return ParsedValue.refused("wrong number of arguments");
+                return new Refused("wrong number of arguments");
             }
             String classes = words.getFirst().replace("A", ALL);
             if (!pick(classes, ALL + "a" + NOT_IN_ALL + LAST).equals(classes)) {
-                return ParsedValue.refused("Invalid event class character. Use 'Ag$lshzxeKEtmdnocaSTIV'.");
+                return new Refused("Invalid event class character. Use 'Ag$lshzxeKEtmdnocaSTIV'.");
             }
             String types = pick(ALL, classes).equals(ALL) ? "A" : pick(ALL + "a", classes);
-            return ParsedValue.accepted(types + pick(NOT_IN_ALL + LAST, classes));
+            return new Accepted(types + pick(NOT_IN_ALL + LAST, classes));
         }
 
         private static String pick(String candidates, String from) {
@@ -226,10 +221,10 @@ public sealed interface CompoundSyntax extends Syntax {
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() > MAX_ADDRESSES) {
-                return ParsedValue.refused("Too many bind addresses specified.");
+                return new Refused("Too many bind addresses specified.");
             }
             boolean none = words.size() == 1 && words.getFirst().isEmpty();
-            return ParsedValue.accepted(none ? List.of() : List.copyOf(words));
+            return new Accepted(none ? List.of() : List.copyOf(words));
         }
 
         @Override
@@ -261,16 +256,16 @@ public sealed interface CompoundSyntax extends Syntax {
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() != 2) {
-                return ParsedValue.refused("wrong number of arguments");
+                return new Refused("wrong number of arguments");
             }
             if (words.getFirst().equalsIgnoreCase("no") && words.getLast().equalsIgnoreCase("one")) {
-                return ParsedValue.accepted(NONE);
+                return new Accepted(NONE);
             }
             Long port = wholeNumber(words.getLast());
             if (port == null || port < 0 || port > 65535) {
-                return ParsedValue.refused("Invalid master port");
+                return new Refused("Invalid master port");
             }
-            return ParsedValue.accepted(new Master(words.getFirst(), port.intValue()));
+            return new Accepted(new Master(words.getFirst(), port.intValue()));
         }
 
         @Override
@@ -302,25 +297,24 @@ public sealed interface CompoundSyntax extends Syntax {
         public ParsedValue read(List<String> words, Object current) {
             List<Double> percentiles = new ArrayList<>();
             if (words.size() == 1 && words.getFirst().isEmpty()) {
-                return ParsedValue.accepted(List.of());
+                return new Accepted(List.of());
             }
             for (String word : words) {
                 double percentile;
                 try {
                     percentile = Double.parseDouble(word);
                 } catch (NumberFormatException notANumber) {
-                    return ParsedValue.refused("Invalid latency-tracking-info-percentiles parameters");
+                    return new Refused("Invalid latency-tracking-info-percentiles parameters");
                 }
                 if (!word.equals(word.trim()) || Double.isNaN(percentile)) {
-                    return ParsedValue.refused("Invalid latency-tracking-info-percentiles parameters");
+                    return new Refused("Invalid latency-tracking-info-percentiles parameters");
                 }
                 if (percentile > 100.0 || percentile < 0.0) {
-                    return ParsedValue.refused(
-                            "latency-tracking-info-percentiles parameters should sit between [0.0,100.0]");
+                    return new Refused("latency-tracking-info-percentiles parameters should sit between [0.0,100.0]");
                 }
                 percentiles.add(percentile);
             }
-            return ParsedValue.accepted(List.copyOf(percentiles));
+            return new Accepted(List.copyOf(percentiles));
         }
 
         @Override
@@ -358,22 +352,22 @@ public sealed interface CompoundSyntax extends Syntax {
         @Override
         public ParsedValue read(List<String> words, Object current) {
             if (words.size() != 1) {
-                return ParsedValue.refused("wrong number of arguments");
+                return new Refused("wrong number of arguments");
             }
             Path wanted = BytePath.resolve((Path) current, words.getFirst()).normalize();
             if (!Files.exists(wanted)) {
-                return ParsedValue.refused("No such file or directory");
+                return new Refused("No such file or directory");
             }
             if (!Files.isDirectory(wanted)) {
-                return ParsedValue.refused("Not a directory");
+                return new Refused("Not a directory");
             }
             if (!Files.isExecutable(wanted)) {
-                return ParsedValue.refused("Permission denied");
+                return new Refused("Permission denied");
             }
             try {
-                return ParsedValue.accepted(wanted.toRealPath());
+                return new Accepted(wanted.toRealPath());
             } catch (IOException vanished) {
-                return ParsedValue.refused(ConfigurationFile.reason(vanished));
+                return new Refused(ConfigurationFile.reason(vanished));
             }
         }
 
@@ -403,10 +397,6 @@ public sealed interface CompoundSyntax extends Syntax {
         if (word.isEmpty()) {
             return 0L;
         }
-        try {
-            return Long.valueOf(word.stripLeading());
-        } catch (NumberFormatException notANumber) {
-            return null;
-        }
+        return PlainSyntax.Numeric.fitting(word.stripLeading(), 10);
     }
 }

@@ -1,6 +1,10 @@
 package dev.vedette.config;
 
+import dev.vedette.config.ParsedValue.Refused;
+import dev.vedette.config.PlainSyntax.Notation;
+import dev.vedette.config.PlainSyntax.Numeric;
 import dev.vedette.syntax.Words;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -85,38 +89,24 @@ public final class Directive {
     }
 
     static Directive integer(String name, long defaultValue, long min, long max, Trait... traits) {
-        return special(
-                name,
-                new PlainSyntax.Numeric(PlainSyntax.Notation.DECIMAL, false, min, max, null),
-                defaultValue,
-                traits);
+        return special(name, new Numeric(Notation.DECIMAL, false, min, max, null), defaultValue, traits);
     }
 
     /**
      * Declares an integer whose bounds are compared unsigned, as in Redis, so a negative number exceeds the maximum.
      */
     static Directive unsigned(String name, long defaultValue, long min, long max, Trait... traits) {
-        return special(
-                name,
-                new PlainSyntax.Numeric(PlainSyntax.Notation.DECIMAL, true, min, max, null),
-                defaultValue,
-                traits);
+        return special(name, new Numeric(Notation.DECIMAL, true, min, max, null), defaultValue, traits);
     }
 
     /** Declares a size in bytes, with an optional unit. */
     static Directive memory(String name, long defaultBytes, boolean unsigned, long min, long max, Trait... traits) {
-        return special(
-                name,
-                new PlainSyntax.Numeric(PlainSyntax.Notation.MEMORY, unsigned, min, max, null),
-                defaultBytes,
-                traits);
+        return special(name, new Numeric(Notation.MEMORY, unsigned, min, max, null), defaultBytes, traits);
     }
 
     static Directive special(String name, Syntax syntax, Object defaultValue, Trait... traits) {
         EnumSet<Trait> set = EnumSet.noneOf(Trait.class);
-        for (Trait trait : traits) {
-            set.add(trait);
-        }
+        Collections.addAll(set, traits);
         return new Directive(name, null, null, syntax, defaultValue, set);
     }
 
@@ -172,7 +162,7 @@ public final class Directive {
     public ParsedValue readLine(List<String> arguments, Object current) {
         return is(Trait.MULTI_ARG) || arguments.size() == 1
                 ? syntax.read(arguments, current)
-                : ParsedValue.refused("wrong number of arguments");
+                : new Refused("wrong number of arguments");
     }
 
     /** Splits a single argument of a multi-argument directive, so that the command line can use --save "60 1". */

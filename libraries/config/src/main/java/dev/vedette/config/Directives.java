@@ -377,20 +377,13 @@ public final class Directives {
     private static Map<String, Directive> byName() {
         Map<String, Directive> byName = new HashMap<>(512);
         for (Directive directive : ALL) {
-            register(byName, directive.name(), directive);
-            for (String other : Arrays.asList(directive.alias(), directive.laterName())) {
-                if (other != null) {
-                    register(byName, other, directive);
+            for (String name : Arrays.asList(directive.name(), directive.alias(), directive.laterName())) {
+                if (name != null && byName.put(name, directive) != null) {
+                    throw new IllegalStateException("declared twice: " + name);
                 }
             }
         }
         return byName;
-    }
-
-    private static void register(Map<String, Directive> byName, String name, Directive directive) {
-        if (byName.put(name, directive) != null) {
-            throw new IllegalStateException("declared twice: " + name);
-        }
     }
 
     private static PlainSyntax.Choices shutdownChoices() {
@@ -427,32 +420,16 @@ public final class Directives {
         if (text.length() >= 256) {
             return "Hostnames must be less than 256 characters";
         }
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-            if (!letter && !(c >= '0' && c <= '9') && c != '-' && c != '.') {
-                return "Hostnames may only contain alphanumeric characters, hyphens or dots";
-            }
-        }
-        return null;
+        return text.matches("[a-zA-Z0-9.-]*")
+                ? null
+                : "Hostnames may only contain alphanumeric characters, hyphens or dots";
     }
 
-    private static final List<String> PROC_TITLE_VARIABLES =
-            List.of("title", "listen-addr", "server-mode", "port", "tls-port", "unixsocket", "config-file");
-
     private static @Nullable String badProcTitleTemplate(String text) {
-        int at = 0;
-        while (at < text.length()) {
-            int open = text.indexOf('{', at);
-            if (open < 0) {
-                break;
-            }
-            int close = text.indexOf('}', open);
-            if (close < 0 || !PROC_TITLE_VARIABLES.contains(text.substring(open + 1, close))) {
-                return "template format is invalid or contains unknown variables";
-            }
-            at = close + 1;
-        }
-        return text.isBlank() ? "template format is invalid or contains unknown variables" : null;
+        String withoutVariables =
+                text.replaceAll("\\{(title|listen-addr|server-mode|port|tls-port|unixsocket|config-file)}", "");
+        return text.isBlank() || withoutVariables.contains("{")
+                ? "template format is invalid or contains unknown variables"
+                : null;
     }
 }

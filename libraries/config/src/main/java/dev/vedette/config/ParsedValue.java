@@ -8,12 +8,4 @@ public sealed interface ParsedValue {
 
     /** Invalid arguments, with Redis's error text. */
     record Refused(String reason) implements ParsedValue {}
-
-    static ParsedValue accepted(Object value) {
-        return new Accepted(value);
-    }
-
-    static ParsedValue refused(String reason) {
-        return new Refused(reason);
-    }
 }

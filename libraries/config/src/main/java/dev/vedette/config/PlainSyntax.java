@@ -1,5 +1,7 @@
 package dev.vedette.config;
 
+import dev.vedette.config.ParsedValue.Accepted;
+import dev.vedette.config.ParsedValue.Refused;
 import dev.vedette.syntax.Quoting;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -20,9 +22,9 @@ sealed interface PlainSyntax extends Syntax {
         public ParsedValue read(List<String> words, Object current) {
             boolean yes = words.getFirst().equalsIgnoreCase("yes");
             if (!yes && !words.getFirst().equalsIgnoreCase("no")) {
-                return ParsedValue.refused("argument must be 'yes' or 'no'");
+                return new Refused("argument must be 'yes' or 'no'");
             }
-            return ParsedValue.accepted(yes);
+            return new Accepted(yes);
         }
 
         @Override
@@ -41,7 +43,7 @@ sealed interface PlainSyntax extends Syntax {
         @Override
         public ParsedValue read(List<String> words, Object current) {
             String refusal = check.apply(words.getFirst());
-            return refusal != null ? ParsedValue.refused(refusal) : ParsedValue.accepted(words.getFirst());
+            return refusal != null ? new Refused(refusal) : new Accepted(words.getFirst());
         }
 
         @Override
@@ -64,9 +66,9 @@ sealed interface PlainSyntax extends Syntax {
         public ParsedValue read(List<String> words, Object current) {
             String choice = words.size() == 1 ? choiceOf(choices, words.getFirst()) : null;
             if (choice == null) {
-                return ParsedValue.refused(refusal(choices));
+                return new Refused(refusal(choices));
             }
-            return ParsedValue.accepted(synonyms.getOrDefault(choice, choice));
+            return new Accepted(synonyms.getOrDefault(choice, choice));
         }
 
         static @Nullable String choiceOf(List<String> choices, String word) {
@@ -94,21 +96,21 @@ sealed interface PlainSyntax extends Syntax {
             for (String word : words) {
                 String choice = Choice.choiceOf(choices, word);
                 if (choice == null) {
-                    return ParsedValue.refused(Choice.refusal(choices));
+                    return new Refused(Choice.refusal(choices));
                 }
                 chosen.add(choice);
             }
             if (chosen.isEmpty()) {
-                return ParsedValue.refused(Choice.refusal(choices));
+                return new Refused(Choice.refusal(choices));
             }
             chosen.remove(choices.getFirst());
             String refusal = check.apply(chosen);
             if (refusal != null) {
-                return ParsedValue.refused(refusal);
+                return new Refused(refusal);
             }
             List<String> ordered = new ArrayList<>(choices);
             ordered.retainAll(chosen);
-            return ParsedValue.accepted(ordered.isEmpty() ? choices.getFirst() : String.join(" ", ordered));
+            return new Accepted(ordered.isEmpty() ? choices.getFirst() : String.join(" ", ordered));
         }
     }
 
@@ -151,7 +153,7 @@ sealed interface PlainSyntax extends Syntax {
                 case MEMORY_OR_PERCENT -> memoryOrPercent(word);
             };
             if (number == null) {
-                return ParsedValue.refused(
+                return new Refused(
                         switch (notation) {
                             case DECIMAL -> "argument couldn't be parsed into an integer";
                             case OCTAL -> "argument couldn't be parsed as an octal number";
@@ -161,10 +163,9 @@ sealed interface PlainSyntax extends Syntax {
             }
             String refusal = outOfBounds(number);
             if (refusal != null) {
-                return ParsedValue.refused(refusal);
+                return new Refused(refusal);
             }
-            return ParsedValue.accepted(
-                    clampTo == null ? number : Math.max(clampTo.low(), Math.min(clampTo.high(), number)));
+            return new Accepted(clampTo == null ? number : Math.clamp(number, clampTo.low(), clampTo.high()));
         }
 
         private @Nullable String outOfBounds(long number) {
@@ -234,7 +235,8 @@ sealed interface PlainSyntax extends Syntax {
             return fitting(word, 8);
         }
 
-        private static @Nullable Long fitting(String word, int radix) {
+        /** Returns null unless the word is a number that fits into a long. */
+        static @Nullable Long fitting(String word, int radix) {
             try {
                 return Long.valueOf(word, radix);
             } catch (NumberFormatException tooBig) {

@@ -21,9 +21,7 @@ public final class Quoting {
 
     /** Like {@link #quote(String)}, for a byte array. */
     public static String quote(byte[] word) {
-        StringBuilder quoted = new StringBuilder(word.length + 2);
-        append(quoted, word, 0, word.length);
-        return quoted.toString();
+        return quote(ByteText.of(word));
     }
 
     /** Appends a range of the array in the format of {@link #quote(String)}. */

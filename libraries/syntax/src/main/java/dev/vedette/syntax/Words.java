@@ -1,5 +1,8 @@
 package dev.vedette.syntax;
 
+import static java.util.HexFormat.fromHexDigit;
+import static java.util.HexFormat.isHexDigit;
+
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,8 +90,8 @@ public final class Words {
                 return closed(line, at + 1, end);
             } else if (b != '\\' || at + 1 == end) {
                 word.write(b);
-            } else if (line[at + 1] == 'x' && at + 3 < end && hex(line[at + 2]) >= 0 && hex(line[at + 3]) >= 0) {
-                word.write(hex(line[at + 2]) * 16 + hex(line[at + 3]));
+            } else if (line[at + 1] == 'x' && at + 3 < end && isHexDigit(line[at + 2]) && isHexDigit(line[at + 3])) {
+                word.write(fromHexDigit(line[at + 2]) * 16 + fromHexDigit(line[at + 3]));
                 at += 3;
             } else {
                 at++;
@@ -120,10 +123,6 @@ public final class Words {
 
     private static int closed(byte[] line, int after, int end) {
         return after == end || isBlank(line[after]) ? after : -1;
-    }
-
-    private static int hex(byte digit) {
-        return digit < 0 ? -1 : Character.digit(digit, 16);
     }
 
     /** Matches the same bytes as C's isspace. */

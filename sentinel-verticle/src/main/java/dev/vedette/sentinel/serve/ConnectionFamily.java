@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements AUTH, HELLO, PING and CLIENT. */
 final class ConnectionFamily {
+    private static final Reply SYNTAX_ERROR = new Reply.Error(Errors.SYNTAX);
 
     private static final CommandFlag[] ALWAYS = {NOSCRIPT, LOADING, STALE};
     private static final CommandFlag[] PRIVILEGED = {ADMIN, NOSCRIPT, LOADING, STALE};
@@ -43,18 +44,9 @@ final class ConnectionFamily {
     List<SentinelCommand> commands() {
         return List.of(
                 SentinelCommand.of(login.auth(), SentinelCall::client),
-                command("hello", "Selects the protocol version and returns server information.")
-                        .since("6.0.0")
-                        .group("connection")
-                        .arity(-1)
-                        .flags(OPEN)
-                        .acl(AclCategory.CONNECTION)
+                about("hello", "Selects the protocol version and returns server information.", "6.0.0", -1, OPEN)
                         .runs(this::hello),
-                command("ping", "Checks that the server is responsive.")
-                        .group("connection")
-                        .arity(-1)
-                        .flags(FAST)
-                        .acl(AclCategory.CONNECTION)
+                about("ping", "Checks that the server is responsive.", "1.0.0", -1, FAST)
                         .tips("request_policy:all_shards", "response_policy:all_succeeded")
                         .runs(ConnectionFamily::ping),
                 command("client", "Manages client connections.")
@@ -114,7 +106,7 @@ final class ConnectionFamily {
                     .tips("nondeterministic_output")
                     .runs(this::list),
             about("no-evict", "Exempts this connection from client eviction.", "7.0.0", 3, PRIVILEGED)
-                    .runs(call -> call.answer(isOneOf(call.word(2), "on", "off") ? ReplyValues.OK : syntaxError())),
+                    .runs(call -> call.answer(isEither(call.word(2), "on", "off") ? ReplyValues.OK : SYNTAX_ERROR)),
             about("pause", "Pauses command processing for clients.", "2.9.50", -3, PRIVILEGED)
                     .runs(call -> call.answer(notHere("CLIENT PAUSE"))),
             about("reply", "Enables or disables replies on this connection.", "3.2.0", 3, ALWAYS)
@@ -149,17 +141,8 @@ final class ConnectionFamily {
         return ReplyValues.error(what + " is not supported in Sentinel mode");
     }
 
-    private static Reply syntaxError() {
-        return ReplyValues.error("syntax error");
-    }
-
-    private static boolean isOneOf(String word, String... choices) {
-        for (String choice : choices) {
-            if (choice.equalsIgnoreCase(word)) {
-                return true;
-            }
-        }
-        return false;
+    private static boolean isEither(String word, String first, String second) {
+        return first.equalsIgnoreCase(word) || second.equalsIgnoreCase(word);
     }
 
     // ------------------------------------------------------------------ the calling connection
@@ -205,7 +188,7 @@ final class ConnectionFamily {
 
     private static void setInfo(SentinelCall call) {
         String attribute = ByteText.lower(call.word(2));
-        if (!isOneOf(attribute, "lib-name", "lib-ver")) {
+        if (!isEither(attribute, "lib-name", "lib-ver")) {
             call.answer(ReplyValues.error("Unrecognized option '" + call.word(2) + "'"));
         } else if (!ByteText.isPrintable(call.word(3))) {
             call.answer(ReplyValues.error(attribute + " cannot contain spaces, newlines or special characters."));
@@ -231,7 +214,7 @@ final class ConnectionFamily {
                 }
                 call.answer(ReplyValues.OK);
             }
-            default -> call.answer(syntaxError());
+            default -> call.answer(SYNTAX_ERROR);
         }
     }
 
@@ -254,7 +237,7 @@ final class ConnectionFamily {
             }
             wanted = client -> ids.contains(String.valueOf(client.id()));
         } else if (call.size() != 2) {
-            call.answer(syntaxError());
+            call.answer(SYNTAX_ERROR);
             return;
         }
         StringBuilder lines = new StringBuilder();
@@ -286,7 +269,7 @@ final class ConnectionFamily {
         boolean skipMe = true;
         for (int i = 2; i < call.size(); i += 2) {
             if (i + 1 >= call.size()) {
-                call.answer(syntaxError());
+                call.answer(SYNTAX_ERROR);
                 return;
             }
             String value = call.word(i + 1);
@@ -318,14 +301,14 @@ final class ConnectionFamily {
                             client.isAuthenticated() && client.user().name().equals(value));
                 }
                 case "skipme" -> {
-                    if (!isOneOf(value, "yes", "no")) {
-                        call.answer(syntaxError());
+                    if (!isEither(value, "yes", "no")) {
+                        call.answer(SYNTAX_ERROR);
                         return;
                     }
                     skipMe = value.equalsIgnoreCase("yes");
                 }
                 default -> {
-                    call.answer(syntaxError());
+                    call.answer(SYNTAX_ERROR);
                     return;
                 }
             }

@@ -7,7 +7,6 @@ import static dev.vedette.commands.CommandFlag.PUBSUB;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.sentinel.serve.SentinelCommand.command;
 
-import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.ReplyValues;
 import dev.vedette.sentinel.decide.Hello;
 import dev.vedette.wire.resp.Reply;
@@ -18,8 +17,6 @@ import java.util.Set;
 /** Implements Pub/Sub. Clients can subscribe to sentinel events, and PUBLISH accepts only hellos. */
 final class PubSubFamily {
 
-    private static final CommandFlag[] FLAGS = {PUBSUB, NOSCRIPT, LOADING, STALE};
-
     private final SentinelAccess access;
 
     PubSubFamily(SentinelAccess access) {
@@ -29,42 +26,35 @@ final class PubSubFamily {
 
     List<SentinelCommand> commands() {
         return List.of(
-                command("publish", "Delivers a hello message from another sentinel.")
-                        .since("2.0.0")
-                        .group("pubsub")
-                        .arity(3)
-                        .flags(PUBSUB, LOADING, STALE, FAST)
+                pubsub("publish", "Delivers a hello message from another sentinel.", 3)
+                        .flags(FAST)
                         .channels(SentinelCommand.Channels.FIRST)
                         .runs(this::publish),
-                command("subscribe", "Subscribes to sentinel events by type.")
-                        .since("2.0.0")
-                        .group("pubsub")
-                        .arity(-2)
-                        .flags(FLAGS)
+                pubsub("subscribe", "Subscribes to sentinel events by type.", -2)
+                        .flags(NOSCRIPT)
                         .channels(SentinelCommand.Channels.ALL)
                         .runs(call -> subscribe(call, "subscribe", call.client().channels())),
-                command("psubscribe", "Subscribes to sentinel events whose type matches a pattern.")
-                        .since("2.0.0")
-                        .group("pubsub")
-                        .arity(-2)
-                        .flags(FLAGS)
+                pubsub("psubscribe", "Subscribes to sentinel events whose type matches a pattern.", -2)
+                        .flags(NOSCRIPT)
                         .channels(SentinelCommand.Channels.ALL_PATTERNS)
                         .runs(call ->
                                 subscribe(call, "psubscribe", call.client().patterns())),
-                command("unsubscribe", "Unsubscribes from event types.")
-                        .since("2.0.0")
-                        .group("pubsub")
-                        .arity(-1)
-                        .flags(FLAGS)
+                pubsub("unsubscribe", "Unsubscribes from event types.", -1)
+                        .flags(NOSCRIPT)
                         .runs(call ->
                                 unsubscribe(call, "unsubscribe", call.client().channels())),
-                command("punsubscribe", "Unsubscribes from patterns.")
-                        .since("2.0.0")
-                        .group("pubsub")
-                        .arity(-1)
-                        .flags(FLAGS)
+                pubsub("punsubscribe", "Unsubscribes from patterns.", -1)
+                        .flags(NOSCRIPT)
                         .runs(call ->
                                 unsubscribe(call, "punsubscribe", call.client().patterns())));
+    }
+
+    private static SentinelCommand pubsub(String name, String summary, int arity) {
+        return command(name, summary)
+                .since("2.0.0")
+                .group("pubsub")
+                .arity(arity)
+                .flags(PUBSUB, LOADING, STALE);
     }
 
     private void publish(SentinelCall call) {

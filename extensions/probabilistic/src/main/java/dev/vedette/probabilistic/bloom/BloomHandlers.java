@@ -60,8 +60,7 @@ final class BloomHandlers {
             expansion = nonScaling ? 0 : call.integerDirective("bf-expansion-factor");
         }
         if (create(call, new Parameters(errorRate, capacity, expansion), 0) != null) {
-            SketchCalls.modified(call);
-            call.out().ok();
+            SketchCalls.commit(call);
         }
     }
 
@@ -252,8 +251,7 @@ final class BloomHandlers {
         } else if (filter == null) {
             call.fail(NOT_FOUND);
         } else if (Chunks.load(call.args(), filter, iterator)) {
-            SketchCalls.modified(call);
-            call.out().ok();
+            SketchCalls.commit(call);
         } else {
             call.fail("ERR invalid offset - no link found");
         }

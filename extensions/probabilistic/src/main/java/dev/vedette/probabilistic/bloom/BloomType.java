@@ -2,7 +2,6 @@ package dev.vedette.probabilistic.bloom;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.CommandFlag;
-import dev.vedette.keyspace.Value;
 import dev.vedette.probabilistic.sketch.ChunkedFilter;
 import dev.vedette.probabilistic.sketch.Chunks;
 import dev.vedette.probabilistic.sketch.SketchFamily;
@@ -10,10 +9,8 @@ import dev.vedette.probabilistic.sketch.SketchType;
 import dev.vedette.probabilistic.sketch.SketchValue;
 import dev.vedette.store.extension.CommandWriter;
 import dev.vedette.store.extension.ModuleCommand;
-import dev.vedette.wire.rdb.ModuleReader;
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The scalable Bloom filter and its commands. */
 public final class BloomType extends SketchType {
@@ -64,12 +61,7 @@ public final class BloomType extends SketchType {
                     .runs(call -> BloomHandlers.loadChunk(call)));
 
     public BloomType() {
-        super(NAME, 4, FAMILY);
-    }
-
-    @Override
-    protected @Nullable Value readCurrent(ModuleReader in) throws IOException {
-        return BloomValue.read(in);
+        super(NAME, 4, FAMILY, in -> BloomValue.read(in));
     }
 
     @Override

@@ -127,8 +127,7 @@ final class CountMinHandlers {
         if (!call.fromMaster() && !call.hasRoomFor(target.memoryBytes())) {
             call.fail(Errors.OOM);
         } else if (target.setToSum(sources, weights)) {
-            SketchCalls.modified(call);
-            call.out().ok();
+            SketchCalls.commit(call);
         } else {
             call.fail("CMS: MERGE overflow");
         }

@@ -2,14 +2,10 @@ package dev.vedette.probabilistic.countmin;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.CommandFlag;
-import dev.vedette.keyspace.Value;
 import dev.vedette.probabilistic.sketch.SketchFamily;
 import dev.vedette.probabilistic.sketch.SketchType;
 import dev.vedette.store.extension.ModuleCommand;
-import dev.vedette.wire.rdb.ModuleReader;
-import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The count-min sketch and its commands. */
 public final class CountMinType extends SketchType {
@@ -39,11 +35,6 @@ public final class CountMinType extends SketchType {
                     .runs(call -> CountMinHandlers.info(call)));
 
     public CountMinType() {
-        super(NAME, 0, FAMILY);
-    }
-
-    @Override
-    protected @Nullable Value readCurrent(ModuleReader in) throws IOException {
-        return CountMinValue.read(in);
+        super(NAME, 0, FAMILY, in -> CountMinValue.read(in));
     }
 }

@@ -54,8 +54,7 @@ final class CuckooHandlers {
                 SketchCalls.required(call, call.write(1, CuckooValue.class), "Cuckoo filter was not found");
         if (filter != null) {
             filter.compactTables(true);
-            SketchCalls.modified(call);
-            call.out().ok();
+            SketchCalls.commit(call);
         }
     }
 
@@ -117,8 +116,7 @@ final class CuckooHandlers {
         } else if (filter == null) {
             call.fail(NOT_FOUND);
         } else if (Chunks.load(call.args(), filter, iterator)) {
-            SketchCalls.modified(call);
-            call.out().ok();
+            SketchCalls.commit(call);
         } else {
             call.fail("Couldn't load chunk!");
         }

@@ -50,6 +50,11 @@ public final class SketchCalls {
     /** Stores a new value, reports the change and replies OK. */
     public static void store(ModuleCall call, Value value) {
         call.put(1, value);
+        commit(call);
+    }
+
+    /** Reports a change of the key and replies OK. */
+    public static void commit(ModuleCall call) {
         modified(call);
         call.out().ok();
     }

@@ -12,18 +12,23 @@ import org.jspecify.annotations.Nullable;
 /** The base class of the probabilistic types. Each one reads and writes one encoding version. */
 public abstract class SketchType implements ModuleType<SketchValue> {
 
+    /** Like {@link #readFields}, for a value of the supported version. A lambda delays loading the value's class. */
+    protected interface Reader {
+        @Nullable
+        Value read(ModuleReader in) throws IOException;
+    }
+
     private final String name;
     private final int version;
     private final List<ModuleCommand> family;
+    private final Reader reader;
 
-    protected SketchType(String name, int version, List<ModuleCommand> family) {
+    protected SketchType(String name, int version, List<ModuleCommand> family, Reader reader) {
         this.name = name;
         this.version = version;
         this.family = family;
+        this.reader = reader;
     }
-
-    /** Like {@link #readFields}, for a value of the supported version. */
-    protected abstract @Nullable Value readCurrent(ModuleReader in) throws IOException;
 
     @Override
     public final String name() {
@@ -47,6 +52,6 @@ public abstract class SketchType implements ModuleType<SketchValue> {
 
     @Override
     public final @Nullable Value readFields(ModuleReader in) throws IOException {
-        return in.version() == version ? readCurrent(in) : null;
+        return in.version() == version ? reader.read(in) : null;
     }
 }

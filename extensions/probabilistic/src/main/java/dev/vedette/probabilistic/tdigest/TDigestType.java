@@ -2,14 +2,10 @@ package dev.vedette.probabilistic.tdigest;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.CommandFlag;
-import dev.vedette.keyspace.Value;
 import dev.vedette.probabilistic.sketch.SketchFamily;
 import dev.vedette.probabilistic.sketch.SketchType;
 import dev.vedette.store.extension.ModuleCommand;
-import dev.vedette.wire.rdb.ModuleReader;
-import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The t-digest and its commands. */
 public final class TDigestType extends SketchType {
@@ -56,11 +52,6 @@ public final class TDigestType extends SketchType {
                     .runs(call -> TDigestQueries.info(call)));
 
     public TDigestType() {
-        super(NAME, 0, FAMILY);
-    }
-
-    @Override
-    protected @Nullable Value readCurrent(ModuleReader in) throws IOException {
-        return TDigestValue.read(in);
+        super(NAME, 0, FAMILY, in -> TDigestValue.read(in));
     }
 }

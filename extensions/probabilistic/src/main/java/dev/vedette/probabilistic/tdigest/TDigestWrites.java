@@ -74,16 +74,14 @@ final class TDigestWrites {
             return;
         }
         digest.add(values);
-        SketchCalls.modified(call);
-        call.out().ok();
+        SketchCalls.commit(call);
     }
 
     static void reset(ModuleCall call) {
         TDigestValue digest = SketchCalls.required(call, call.write(1, TDigestValue.class), MISSING);
         if (digest != null) {
             digest.setTo(new TDigestValue(digest.compression()));
-            SketchCalls.modified(call);
-            call.out().ok();
+            SketchCalls.commit(call);
         }
     }
 
@@ -125,8 +123,7 @@ final class TDigestWrites {
             SketchCalls.store(call, merged);
         } else if (merged != null && target != null) {
             target.setTo(merged);
-            SketchCalls.modified(call);
-            call.out().ok();
+            SketchCalls.commit(call);
         }
     }
 

@@ -2,14 +2,10 @@ package dev.vedette.probabilistic.topk;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.CommandFlag;
-import dev.vedette.keyspace.Value;
 import dev.vedette.probabilistic.sketch.SketchFamily;
 import dev.vedette.probabilistic.sketch.SketchType;
 import dev.vedette.store.extension.ModuleCommand;
-import dev.vedette.wire.rdb.ModuleReader;
-import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The Top-K sketch and its commands. */
 public final class TopKType extends SketchType {
@@ -45,11 +41,6 @@ public final class TopKType extends SketchType {
                     .runs(call -> TopKHandlers.info(call)));
 
     public TopKType() {
-        super(NAME, 0, FAMILY);
-    }
-
-    @Override
-    protected @Nullable Value readCurrent(ModuleReader in) throws IOException {
-        return TopKValue.read(in);
+        super(NAME, 0, FAMILY, in -> TopKValue.read(in));
     }
 }

@@ -8,7 +8,6 @@ import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.AclCategory;
-import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
@@ -21,6 +20,7 @@ import dev.vedette.store.state.client.Pauses;
 import dev.vedette.store.state.session.ClientOptions;
 import dev.vedette.store.state.session.ClientOptions.Flag;
 import dev.vedette.store.state.session.Session;
+import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -157,12 +157,7 @@ public final class ClientCommands {
                                 .tips("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .runs(ClientCommands::setInfo),
                         subcommand("setname", "2.6.9", 3, "Sets the client's name.")
-                                .runs(call -> {
-                                    setName(call, 2);
-                                    if (!call.failed()) {
-                                        call.out().ok();
-                                    }
-                                }),
+                                .runs(ClientCommands::setName),
                         subcommand(
                                         "tracking",
                                         "6.0.0",
@@ -206,32 +201,21 @@ public final class ClientCommands {
         }
     }
 
-    /**
-     * Sets the client's name without replying. Replies with an error if the name has characters that would break CLIENT
-     * LIST.
-     */
-    static void setName(Call call, int arg) {
-        if (isPrintable(call.args(), arg)) {
-            call.session().options.rename(call.args().text(arg));
+    private static void setName(Call call) {
+        String name = call.args().latin(2);
+        if (ByteText.isPrintable(name)) {
+            call.session().options.rename(name);
+            call.out().ok();
         } else {
-            call.fail("ERR Client names cannot contain spaces, newlines or special characters.");
+            call.fail(Errors.CLIENT_NAME);
         }
-    }
-
-    private static boolean isPrintable(Args args, int arg) {
-        for (byte b : args.bytes(arg)) {
-            if (b < '!' || b > '~') {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static void setInfo(Call call) {
         boolean name = call.args().is(2, "lib-name");
         if (!name && !call.args().is(2, "lib-ver")) {
             call.fail("ERR Unrecognized option '" + call.args().text(2) + "'");
-        } else if (!isPrintable(call.args(), 3)) {
+        } else if (!ByteText.isPrintable(call.args().latin(3))) {
             call.fail("ERR " + (name ? "lib-name" : "lib-ver")
                     + " cannot contain spaces, newlines or special characters.");
         } else {
@@ -310,8 +294,7 @@ public final class ClientCommands {
     private void unblock(Call call) {
         boolean error = false;
         if (call.argc() > 4) {
-            call.fail("ERR unknown subcommand or wrong number of arguments for '"
-                    + call.args().text(1) + "'. Try CLIENT HELP.");
+            call.fail(Errors.subcommandSyntax("CLIENT", call.args().text(1)));
             return;
         }
         if (call.argc() == 4) {
@@ -342,8 +325,7 @@ public final class ClientCommands {
 
     private void pause(Call call) {
         if (call.argc() > 4) {
-            call.fail("ERR unknown subcommand or wrong number of arguments for '"
-                    + call.args().text(1) + "'. Try CLIENT HELP.");
+            call.fail(Errors.subcommandSyntax("CLIENT", call.args().text(1)));
             return;
         }
         boolean all = true;

@@ -13,6 +13,7 @@ import static dev.vedette.commands.KeySpec.range;
 import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
@@ -41,11 +42,9 @@ public final class PubSubCommands {
 
     public List<Command> family() {
         return List.of(
-                pubsub("psubscribe", "Subscribes to all channels whose names match a pattern.")
-                        .since("2.0.0")
+                subscription("psubscribe", "2.0.0", -2, "Subscribes to all channels whose names match a pattern.")
                         .complexity("O(N) for N patterns.")
-                        .arity(-2)
-                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
+                        .flags(SENTINEL)
                         .channels(Command.Channels.ALL_PATTERNS)
                         .runs(call -> subscribe(call, Kind.PATTERN)),
                 pubsub("publish", "Sends a message to a channel.")
@@ -93,11 +92,9 @@ public final class PubSubCommands {
                                         .complexity("O(N) for N shard channels with subscribers."),
                                 count("shardnumsub", "7.0.0", Kind.SHARD, "Counts the subscribers of shard channels.")
                                         .complexity("O(N) for N shard channels given.")),
-                pubsub("punsubscribe", "Unsubscribes from patterns.")
-                        .since("2.0.0")
+                subscription("punsubscribe", "2.0.0", -1, "Unsubscribes from patterns.")
                         .complexity("O(N) for N patterns.")
-                        .arity(-1)
-                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
+                        .flags(SENTINEL)
                         .runs(call -> unsubscribe(call, Kind.PATTERN)),
                 pubsub("spublish", "Sends a message to a shard channel.")
                         .since("7.0.0")
@@ -107,38 +104,32 @@ public final class PubSubCommands {
                         .keys(at(1, NOT_KEY))
                         .channels(Command.Channels.FIRST)
                         .runs(this::publishShard),
-                pubsub("ssubscribe", "Subscribes to shard channels.")
-                        .since("7.0.0")
+                subscription("ssubscribe", "7.0.0", -2, "Subscribes to shard channels.")
                         .complexity("O(N) for N shard channels.")
-                        .arity(-2)
-                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE)
                         .keys(range(1, -1, 1, NOT_KEY))
                         .channels(Command.Channels.ALL)
                         .runs(this::subscribeShard),
-                pubsub("subscribe", "Subscribes to channels.")
-                        .since("2.0.0")
+                subscription("subscribe", "2.0.0", -2, "Subscribes to channels.")
                         .complexity("O(N) for N channels.")
-                        .arity(-2)
-                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
+                        .flags(SENTINEL)
                         .channels(Command.Channels.ALL)
                         .runs(call -> subscribe(call, Kind.CHANNEL)),
-                pubsub("sunsubscribe", "Unsubscribes from shard channels.")
-                        .since("7.0.0")
+                subscription("sunsubscribe", "7.0.0", -1, "Unsubscribes from shard channels.")
                         .complexity("O(N) for N shard channels.")
-                        .arity(-1)
-                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE)
                         .keys(range(1, -1, 1, NOT_KEY))
                         .runs(call -> unsubscribe(call, Kind.SHARD)),
-                pubsub("unsubscribe", "Unsubscribes from channels.")
-                        .since("2.0.0")
+                subscription("unsubscribe", "2.0.0", -1, "Unsubscribes from channels.")
                         .complexity("O(N) for N channels.")
-                        .arity(-1)
-                        .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SENTINEL)
+                        .flags(SENTINEL)
                         .runs(call -> unsubscribe(call, Kind.CHANNEL)));
     }
 
     private static Command pubsub(String name, String summary) {
         return command(name, summary).group("pubsub");
+    }
+
+    private static Command subscription(String name, String since, int arity, String summary) {
+        return pubsub(name, summary).since(since).arity(arity).flags(PUBSUB, NOSCRIPT, LOADING, STALE);
     }
 
     private Command list(String name, String since, Kind kind, String summary) {
@@ -212,8 +203,7 @@ public final class PubSubCommands {
 
     private void listChannels(Call call, Kind kind) {
         if (call.argc() > 3) {
-            call.fail("ERR unknown subcommand or wrong number of arguments for '"
-                    + call.args().text(1) + "'. Try PUBSUB HELP.");
+            call.fail(Errors.subcommandSyntax("PUBSUB", call.args().text(1)));
             return;
         }
         byte[] pattern = call.argc() == 3 ? call.bytes(2) : null;

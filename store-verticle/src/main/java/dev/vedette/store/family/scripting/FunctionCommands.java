@@ -15,6 +15,7 @@ import static dev.vedette.store.command.Command.command;
 
 import dev.vedette.commands.AclCategory;
 import dev.vedette.commands.Args;
+import dev.vedette.commands.Errors;
 import dev.vedette.keyspace.Keyspace;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
@@ -267,8 +268,7 @@ public final class FunctionCommands {
         if (call.argc() <= max) {
             return false;
         }
-        call.fail("ERR unknown subcommand or wrong number of arguments for '"
-                + call.args().latin(1) + "'. Try FUNCTION HELP.");
+        call.fail(Errors.subcommandSyntax("FUNCTION", call.args().latin(1)));
         return true;
     }
 

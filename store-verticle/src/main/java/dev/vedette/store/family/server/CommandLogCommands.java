@@ -5,6 +5,7 @@ import static dev.vedette.commands.CommandFlag.LOADING;
 import static dev.vedette.commands.CommandFlag.STALE;
 import static dev.vedette.store.command.Command.command;
 
+import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
@@ -110,8 +111,7 @@ public final class CommandLogCommands {
 
     private static void get(Call call, CommandLog log) {
         if (call.argc() > 3 && call.command().arity() < 0) {
-            call.fail("ERR unknown subcommand or wrong number of arguments for '"
-                    + call.args().text(1) + "'. Try SLOWLOG HELP.");
+            call.fail(Errors.subcommandSyntax("SLOWLOG", call.args().text(1)));
             return;
         }
         long count = call.argc() == 2

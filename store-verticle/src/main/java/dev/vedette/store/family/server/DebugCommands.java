@@ -206,8 +206,7 @@ public final class DebugCommands {
         String name = call.args().text(1).toLowerCase(Locale.ROOT);
         Sub sub = subcommands.get(name);
         if (sub == null || call.argc() < sub.argcMin || call.argc() > sub.argcMax) {
-            call.fail("ERR unknown subcommand or wrong number of arguments for '"
-                    + call.args().text(1) + "'. Try DEBUG HELP.");
+            call.fail(Errors.subcommandSyntax("DEBUG", call.args().text(1)));
             return;
         }
         if (dataset.control.hasWriteQuorum() && CHANGE_ONE_COPY.contains(name)) {

@@ -296,7 +296,6 @@ record MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
     }
 
     static void refuseArguments(Call call) {
-        call.fail("ERR unknown subcommand or wrong number of arguments for '"
-                + call.args().latin(1) + "'. Try CLUSTER HELP.");
+        call.fail(Errors.subcommandSyntax("CLUSTER", call.args().latin(1)));
     }
 }

@@ -8,6 +8,7 @@ import static dev.vedette.store.type.stream.StreamCommands.stream;
 
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
+import dev.vedette.commands.Errors;
 import dev.vedette.commands.KeySpec;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
@@ -77,9 +78,9 @@ final class StreamGroupCommands {
     /** Replies with Redis's error for invalid subcommand arguments. */
     static void failSubcommand(Call call) {
         String subcommand = call.args().latin(1);
-        call.fail("ERR unknown subcommand or wrong number of arguments for '"
-                + subcommand.substring(0, Math.min(128, subcommand.length())) + "'. Try "
-                + call.args().latin(0).toUpperCase(Locale.ROOT) + " HELP.");
+        call.fail(Errors.subcommandSyntax(
+                call.args().latin(0).toUpperCase(Locale.ROOT),
+                subcommand.substring(0, Math.min(128, subcommand.length()))));
     }
 
     // ------------------------------------------------------------------ options
