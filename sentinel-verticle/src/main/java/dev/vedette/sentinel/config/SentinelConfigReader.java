@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -80,14 +79,15 @@ public final class SentinelConfigReader {
             "down-after-hint-milliseconds",
             "failover-emptied-master");
 
-    private static final String NO_SUCH_MASTER = "No such master with specified name.";
+    private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
+    private static final String UNRECOGNIZED = "Unrecognized sentinel configuration statement.";
     private static final int RUN_ID_LENGTH = 40;
     private static final int INCLUDE_DEPTH_MAX = 64;
 
     /** A {@code sentinel} line that is queued for one of the three passes. */
     private record SentinelLine(List<String> words, int number, String text, boolean included) {}
 
-    /** Carries an error out of nested includes. Never escapes this class. */
+    /** Ends parsing at the first error. Never escapes this class. */
     private static final class Refusal extends Exception {
         final transient ConfigError error;
 
@@ -107,6 +107,8 @@ public final class SentinelConfigReader {
     private final Set<String> included = new HashSet<>();
     private Path directory;
     private int depth;
+    private int lineNumber;
+    private String lineText = "";
     private boolean lineIsIncluded;
 
     private @Nullable String myId;
@@ -147,10 +149,7 @@ public final class SentinelConfigReader {
                 // file.
                 round.sort(Comparator.comparing(line -> !line.included));
                 for (SentinelLine line : round) {
-                    Optional<String> refused = reader.applySentinelLine(line);
-                    if (refused.isPresent()) {
-                        throw new Refusal(new ConfigError(line.number, line.text, refused.get()));
-                    }
+                    reader.applySentinelLine(line);
                 }
             }
             return new Outcome.Read(reader.finish());
@@ -205,75 +204,77 @@ public final class SentinelConfigReader {
         }
     }
 
+    /** Returns an error at the line that is being applied. */
+    private Refusal refusal(String reason) {
+        return new Refusal(new ConfigError(lineNumber, lineText, reason));
+    }
+
+    private void require(boolean valid, String reason) throws Refusal {
+        if (!valid) {
+            throw refusal(reason);
+        }
+    }
+
     private void readLines(List<ConfigLines.Line> lines) throws Refusal {
         for (ConfigLines.Line line : lines) {
+            lineNumber = line.number();
+            lineText = line.text();
             List<String> words = line.isDirective() ? Words.split(line.text()) : List.of();
             if (words == null) {
-                throw new Refusal(
-                        new ConfigError(line.number(), line.text(), "Unbalanced quotes in configuration line"));
+                throw refusal("Unbalanced quotes in configuration line");
             }
-            Optional<String> refused =
-                    words.isEmpty() ? Optional.empty() : applyLine(words, line.number(), line.text());
-            if (refused.isPresent()) {
-                throw new Refusal(new ConfigError(line.number(), line.text(), refused.get()));
+            if (!words.isEmpty()) {
+                applyLine(words);
             }
         }
     }
 
-    private Optional<String> applyLine(List<String> words, int number, String line) throws Refusal {
+    private void applyLine(List<String> words) throws Refusal {
         String name = ByteText.lower(words.getFirst());
         List<String> values = List.copyOf(words.subList(1, words.size()));
         Directive directive = Directives.find(name);
         // Of Vedette's own directives, only these apply to a sentinel.
         boolean applies = name.equals("tls-library") || name.equals("voter-election-timeout");
         if (directive != null && (!Directives.OWN.contains(name) || applies)) {
-            return applyDirective(directive, directive.split(values));
+            applyDirective(directive, directive.split(values));
+            return;
         }
         if (Directives.OBSOLETE.contains(name) && values.size() == 1) {
-            return Optional.empty();
+            return;
         }
         switch (name) {
             case "include" -> {
-                if (values.size() == 1) {
-                    include(values.getFirst());
-                    return Optional.empty();
-                }
+                require(values.size() == 1, BAD_DIRECTIVE);
+                include(values.getFirst());
             }
             case "rename-command" -> {
-                if (values.size() == 2) {
-                    renamedCommands.put(values.get(0).toLowerCase(Locale.ROOT), values.get(1));
-                    return Optional.empty();
-                }
+                require(values.size() == 2, BAD_DIRECTIVE);
+                renamedCommands.put(values.get(0).toLowerCase(Locale.ROOT), values.get(1));
             }
             case "user" -> {
-                if (!values.isEmpty()) {
-                    return addUser(values);
-                }
+                require(!values.isEmpty(), BAD_DIRECTIVE);
+                addUser(values);
             }
-            case "loadmodule" -> {
-                return Optional.of("Can't load module " + line + ": Redis modules are not supported");
-            }
+            case "loadmodule" -> throw refusal("Can't load module " + lineText + ": Redis modules are not supported");
             case "sentinel" -> {
                 if (!values.isEmpty()) {
-                    queue(new SentinelLine(values, number, line, depth > 0));
-                }
-                return Optional.empty();
-            }
-            default -> {
-                if (name.contains(".") && values.isEmpty()) {
-                    return Optional.of("Module config specified without value");
+                    queue(new SentinelLine(values, lineNumber, lineText, depth > 0));
                 }
             }
+            default ->
+                throw refusal(
+                        name.contains(".") && values.isEmpty()
+                                ? "Module config specified without value"
+                                : BAD_DIRECTIVE);
         }
-        return Optional.of("Bad directive or wrong number of arguments");
     }
 
-    private Optional<String> applyDirective(Directive directive, List<String> given) {
+    private void applyDirective(Directive directive, List<String> given) throws Refusal {
         List<String> values = given;
         boolean isDir = directive.name().equals("dir");
         if (directive.readLine(values, isDir ? directory : directive.defaultValue())
                 instanceof ParsedValue.Refused refused) {
-            return Optional.of(refused.reason());
+            throw refusal(refused.reason());
         }
         if (isDir) {
             directory = BytePath.resolve(directory, values.getFirst()).normalize();
@@ -285,17 +286,15 @@ public final class SentinelConfigReader {
         } else {
             included.remove(directive.name());
         }
-        return Optional.empty();
     }
 
     /** Records a user declaration. Duplicates are errors, except that the main file may override an included file. */
-    private Optional<String> addUser(List<String> words) {
+    private void addUser(List<String> words) throws Refusal {
         String name = words.getFirst();
         if ((depth > 0 ? includedUsers : ownUsers).putIfAbsent(name, words) != null) {
-            return Optional.of("Error in user declaration '" + name
+            throw refusal("Error in user declaration '" + name
                     + "': Duplicate user found. A user can only be defined once in config files");
         }
-        return Optional.empty();
     }
 
     private void include(String pattern) throws Refusal {
@@ -332,34 +331,42 @@ public final class SentinelConfigReader {
         }
     }
 
-    private Optional<String> applySentinelLine(SentinelLine line) {
+    private void applySentinelLine(SentinelLine line) throws Refusal {
         List<String> words = line.words;
+        lineNumber = line.number;
+        lineText = line.text;
         lineIsIncluded = line.included;
         String option = ByteText.lower(words.getFirst());
         List<String> values = words.subList(1, words.size());
-        return switch (values.size()) {
+        switch (values.size()) {
             case 1 -> applyGlobal(option, values.getFirst());
-            case 4 -> {
-                if (option.equals("monitor")) {
-                    yield monitor(values);
-                }
-                yield option.equals("known-sentinel") ? forMaster(option, values) : unrecognized();
+            case 2 -> {
+                require(MASTER_OPTIONS.contains(option), UNRECOGNIZED);
+                master(values).apply(option, values.get(1));
             }
-            case 2, 3 -> forMaster(option, values);
-            default -> unrecognized();
-        };
+            case 3 -> {
+                switch (option) {
+                    case "known-replica", "known-slave" -> addReplica(master(values), address(values));
+                    case "known-sentinel" -> {} // The old form without a run ID is ignored.
+                    case "rename-command" -> master(values).rename(values.get(1), values.get(2));
+                    default -> throw refusal(UNRECOGNIZED);
+                }
+            }
+            case 4 -> {
+                switch (option) {
+                    case "monitor" -> monitor(values);
+                    case "known-sentinel" -> addSentinel(master(values), address(values), values.get(3));
+                    default -> throw refusal(UNRECOGNIZED);
+                }
+            }
+            default -> throw refusal(UNRECOGNIZED);
+        }
     }
 
-    private static Optional<String> unrecognized() {
-        return Optional.of("Unrecognized sentinel configuration statement.");
-    }
-
-    private Optional<String> applyGlobal(String option, String value) {
+    private void applyGlobal(String option, String value) throws Refusal {
         switch (option) {
             case "myid" -> {
-                if (value.length() != RUN_ID_LENGTH) {
-                    return Optional.of("Malformed Sentinel id in myid option.");
-                }
+                require(value.length() == RUN_ID_LENGTH, "Malformed Sentinel id in myid option.");
                 myId = value;
             }
             case "current-epoch" -> currentEpoch = Math.max(currentEpoch, leadingNumber(value));
@@ -367,114 +374,61 @@ public final class SentinelConfigReader {
             case "announce-port" -> announcePort = (int) leadingNumber(value);
             case "sentinel-user" -> sentinelUser = value.isEmpty() ? sentinelUser : value;
             case "sentinel-pass" -> sentinelPass = value.isEmpty() ? sentinelPass : value;
-            case "deny-scripts-reconfig" -> {
-                if (!isYesOrNo(value)) {
-                    return Optional.of("Please specify yes or no for the deny-scripts-reconfig options.");
-                }
-                denyScriptsReconfig = value.equalsIgnoreCase("yes");
-            }
-            case "resolve-hostnames", "announce-hostnames" -> {
-                if (!isYesOrNo(value)) {
-                    return Optional.of("Please specify yes or no for the " + option + " option.");
-                }
-                if (option.equals("resolve-hostnames")) {
-                    resolveHostnames = value.equalsIgnoreCase("yes");
-                } else {
-                    announceHostnames = value.equalsIgnoreCase("yes");
-                }
-            }
-            default -> {
-                return unrecognized();
-            }
+            case "deny-scripts-reconfig" ->
+                denyScriptsReconfig = yesOrNo(value, "Please specify yes or no for the deny-scripts-reconfig options.");
+            case "resolve-hostnames" ->
+                resolveHostnames = yesOrNo(value, "Please specify yes or no for the resolve-hostnames option.");
+            case "announce-hostnames" ->
+                announceHostnames = yesOrNo(value, "Please specify yes or no for the announce-hostnames option.");
+            default -> throw refusal(UNRECOGNIZED);
         }
-        return Optional.empty();
     }
 
-    private Optional<String> monitor(List<String> values) {
+    private void monitor(List<String> values) throws Refusal {
         String name = values.get(0);
         int quorum = (int) leadingNumber(values.get(3));
-        if (quorum <= 0) {
-            return Optional.of("Quorum must be 1 or greater.");
-        }
-        long port = leadingNumber(values.get(2));
-        Optional<String> refused = refuseAddress(values.get(1), port);
-        if (refused.isPresent()) {
-            return refused;
-        }
+        require(quorum > 0, "Quorum must be 1 or greater.");
+        Address address = address(values);
         @Nullable MasterDraft before = masters.get(name);
-        if (before != null && before.included == lineIsIncluded) {
-            return Optional.of("Duplicate master name.");
-        }
-        masters.put(name, new MasterDraft(name, new Address(values.get(1), (int) port), quorum, lineIsIncluded));
-        return Optional.empty();
+        require(before == null || before.included != lineIsIncluded, "Duplicate master name.");
+        masters.put(name, new MasterDraft(name, address, quorum, lineIsIncluded));
     }
 
-    private Optional<String> refuseAddress(String host, long port) {
-        if (port < 0 || port > 65535) {
-            return Optional.of("Invalid port number.");
-        }
-        if (!resolveHostnames && !NetUtil.isValidIpV4Address(host) && !NetUtil.isValidIpV6Address(host)) {
-            return Optional.of("Can't resolve instance hostname.");
-        }
-        return Optional.empty();
-    }
-
-    private Optional<String> forMaster(String option, List<String> values) {
+    /** Returns the master that the first value names. */
+    private MasterDraft master(List<String> values) throws Refusal {
         @Nullable MasterDraft master = masters.get(values.getFirst());
-        return switch (values.size()) {
-            case 2 -> master == null ? noSuchMaster(option) : master.apply(option, values.get(1));
-            case 3 ->
-                switch (option) {
-                    case "known-replica", "known-slave" ->
-                        master == null
-                                ? Optional.of(NO_SUCH_MASTER)
-                                : addReplica(master, values.get(1), leadingNumber(values.get(2)));
-                    // Ignore the old form without a run ID.
-                    case "known-sentinel" -> Optional.empty();
-                    case "rename-command" ->
-                        master == null ? Optional.of(NO_SUCH_MASTER) : master.rename(values.get(1), values.get(2));
-                    default -> unrecognized();
-                };
-            default ->
-                master == null
-                        ? Optional.of(NO_SUCH_MASTER)
-                        : addSentinel(master, values.get(1), leadingNumber(values.get(2)), values.get(3));
-        };
+        if (master == null) {
+            throw refusal("No such master with specified name.");
+        }
+        return master;
     }
 
-    private static Optional<String> noSuchMaster(String option) {
-        return MASTER_OPTIONS.contains(option) ? Optional.of(NO_SUCH_MASTER) : unrecognized();
+    /** Parses the host and port that follow the master's name. */
+    private Address address(List<String> values) throws Refusal {
+        String host = values.get(1);
+        long port = leadingNumber(values.get(2));
+        require(port >= 0 && port <= 65535, "Invalid port number.");
+        require(
+                resolveHostnames || NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host),
+                "Can't resolve instance hostname.");
+        return new Address(host, (int) port);
     }
 
-    private Optional<String> addReplica(MasterDraft master, String host, long port) {
-        Optional<String> refused = refuseAddress(host, port);
-        if (refused.isPresent()) {
-            return refused;
-        }
-        Address address = new Address(host, (int) port);
-        if (master.isRepeated(address)) {
-            return Optional.of("Duplicate hostname and port for replica.");
-        }
+    private void addReplica(MasterDraft master, Address address) throws Refusal {
+        require(!master.isRepeated(address), "Duplicate hostname and port for replica.");
         master.replicas.remove(address);
         master.replicas.add(address);
-        return Optional.empty();
     }
 
-    private Optional<String> addSentinel(MasterDraft master, String host, long port, String runId) {
-        Optional<String> refused = refuseAddress(host, port);
-        if (refused.isPresent()) {
-            return refused;
-        }
-        if (master.isRepeated(runId)) {
-            return Optional.of("Duplicate runid for sentinel.");
-        }
+    private void addSentinel(MasterDraft master, Address address, String runId) throws Refusal {
+        require(!master.isRepeated(runId), "Duplicate runid for sentinel.");
         master.sentinels.removeIf(known -> known.runId().equals(runId));
-        master.sentinels.add(new KnownSentinel(new Address(host, (int) port), runId));
-        return Optional.empty();
+        master.sentinels.add(new KnownSentinel(address, runId));
     }
 
-    private static boolean isYesOrNo(String value) {
-        return value.equalsIgnoreCase("yes") || value.equalsIgnoreCase("no");
+    private boolean yesOrNo(String value, String error) throws Refusal {
+        require(value.equalsIgnoreCase("yes") || value.equalsIgnoreCase("no"), error);
+        return value.equalsIgnoreCase("yes");
     }
 
     /** Parses a leading integer like C's atoi: returns 0 if there are no digits. Saturates on overflow. */
@@ -524,41 +478,17 @@ public final class SentinelConfigReader {
             this.included = included;
         }
 
-        Optional<String> apply(String option, String value) {
+        void apply(String option, String value) throws Refusal {
             switch (option) {
-                case "down-after-milliseconds" -> {
-                    downAfterMillis = leadingNumber(value);
-                    return positive(downAfterMillis);
-                }
-                case "failover-timeout" -> {
-                    failoverTimeoutMillis = leadingNumber(value);
-                    return positive(failoverTimeoutMillis);
-                }
-                case "master-reboot-down-after-period", "primary-reboot-down-after-period" -> {
-                    rebootDownAfterMillis = leadingNumber(value);
-                    return rebootDownAfterMillis < 0 ? Optional.of("negative time parameter.") : Optional.empty();
-                }
-                case "down-after-hint-milliseconds" -> {
-                    hintMillis = leadingNumber(value);
-                    return hintMillis < 0 ? Optional.of("negative time parameter.") : Optional.empty();
-                }
-                case "failover-emptied-master" -> {
-                    failoverEmptied = value.equalsIgnoreCase("yes");
-                    return isYesOrNo(value) ? Optional.empty() : Optional.of("argument must be 'yes' or 'no'");
-                }
+                case "down-after-milliseconds" -> downAfterMillis = positiveMillis(value);
+                case "failover-timeout" -> failoverTimeoutMillis = positiveMillis(value);
+                case "master-reboot-down-after-period", "primary-reboot-down-after-period" ->
+                    rebootDownAfterMillis = millis(value);
+                case "down-after-hint-milliseconds" -> hintMillis = millis(value);
+                case "failover-emptied-master" -> failoverEmptied = yesOrNo(value, "argument must be 'yes' or 'no'");
                 case "parallel-syncs" -> parallelSyncs = (int) leadingNumber(value);
-                case "notification-script" -> {
-                    notificationScript = value;
-                    return isExecutable(value)
-                            ? Optional.empty()
-                            : Optional.of("Notification script seems non existing or non executable.");
-                }
-                case "client-reconfig-script" -> {
-                    clientReconfigScript = value;
-                    return isExecutable(value)
-                            ? Optional.empty()
-                            : Optional.of("Client reconfiguration script seems non existing or non executable.");
-                }
+                case "notification-script" -> notificationScript = script(value, "Notification");
+                case "client-reconfig-script" -> clientReconfigScript = script(value, "Client reconfiguration");
                 case "auth-pass" -> authPass = value;
                 case "auth-user" -> authUser = value;
                 case "config-epoch" -> {
@@ -566,27 +496,32 @@ public final class SentinelConfigReader {
                     currentEpoch = Math.max(currentEpoch, configEpoch);
                 }
                 case "leader-epoch" -> leaderEpoch = leadingNumber(value);
-                default -> {
-                    return unrecognized();
-                }
+                default -> throw refusal(UNRECOGNIZED);
             }
-            return Optional.empty();
         }
 
-        private static Optional<String> positive(long millis) {
-            return millis <= 0 ? Optional.of("negative or zero time parameter.") : Optional.empty();
+        private long positiveMillis(String value) throws Refusal {
+            require(leadingNumber(value) > 0, "negative or zero time parameter.");
+            return leadingNumber(value);
         }
 
-        private boolean isExecutable(String path) {
-            return Files.isExecutable(BytePath.resolve(directory, path));
+        private long millis(String value) throws Refusal {
+            require(leadingNumber(value) >= 0, "negative time parameter.");
+            return leadingNumber(value);
         }
 
-        Optional<String> rename(String from, String to) {
+        private String script(String path, String kind) throws Refusal {
+            require(
+                    Files.isExecutable(BytePath.resolve(directory, path)),
+                    kind + " script seems non existing or non executable.");
+            return path;
+        }
+
+        void rename(String from, String to) throws Refusal {
             if (isRepeated(List.of(ByteText.lower(from)))) {
-                return Optional.of("Same command renamed multiple times with rename-command.");
+                throw refusal("Same command renamed multiple times with rename-command.");
             }
             renames.put(ByteText.lower(from), to);
-            return Optional.empty();
         }
 
         /**

@@ -2,7 +2,6 @@ package dev.vedette.sentinel.decide;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,22 +52,19 @@ public record MasterSettings(
 
     /** Returns a copy with one option changed. */
     public MasterSettings with(Event.Setting option) {
-        return with(d -> {
-            switch (option) {
-                case Event.Setting.DownAfter o -> d.downAfterMs = o.ms();
-                case Event.Setting.FailoverTimeout o -> d.failoverTimeoutMs = o.ms();
-                case Event.Setting.ParallelSyncs o -> d.parallelSyncs = o.count();
-                case Event.Setting.Quorum o -> d.quorum = o.count();
-                case Event.Setting.RebootDownAfter o -> d.rebootDownAfterMs = o.ms();
-                case Event.Setting.DownAfterHint o -> d.hintMs = o.ms();
-                case Event.Setting.FailoverEmptied o -> d.failoverEmptied = o.on();
-                case Event.Setting.NotificationScript o -> d.notificationScript = orNull(o.path());
-                case Event.Setting.ClientReconfigScript o -> d.clientReconfigScript = orNull(o.path());
-                case Event.Setting.AuthUser o -> d.authUser = orNull(o.user());
-                case Event.Setting.AuthPass o -> d.authPass = orNull(o.password());
-                case Event.Setting.RenameCommand o -> d.renamedCommands = renamed(o);
-            }
-        });
+        return new MasterSettings(
+                option instanceof Event.Setting.Quorum o ? o.count() : quorum,
+                option instanceof Event.Setting.DownAfter o ? o.ms() : downAfterMs,
+                option instanceof Event.Setting.FailoverTimeout o ? o.ms() : failoverTimeoutMs,
+                option instanceof Event.Setting.ParallelSyncs o ? o.count() : parallelSyncs,
+                option instanceof Event.Setting.RebootDownAfter o ? o.ms() : rebootDownAfterMs,
+                option instanceof Event.Setting.DownAfterHint o ? o.ms() : hintMs,
+                option instanceof Event.Setting.FailoverEmptied o ? o.on() : failoverEmptied,
+                option instanceof Event.Setting.NotificationScript o ? orNull(o.path()) : notificationScript,
+                option instanceof Event.Setting.ClientReconfigScript o ? orNull(o.path()) : clientReconfigScript,
+                option instanceof Event.Setting.AuthUser o ? orNull(o.user()) : authUser,
+                option instanceof Event.Setting.AuthPass o ? orNull(o.password()) : authPass,
+                option instanceof Event.Setting.RenameCommand o ? renamed(o) : renamedCommands);
     }
 
     private Map<String, String> renamed(Event.Setting.RenameCommand option) {
@@ -82,52 +78,5 @@ public record MasterSettings(
 
     private static @Nullable String orNull(String text) {
         return text.isEmpty() ? null : text;
-    }
-
-    private MasterSettings with(Consumer<Draft> change) {
-        Draft draft = new Draft();
-        change.accept(draft);
-        return draft.done();
-    }
-
-    /** Mutable builder for modified copies of this record. */
-    private final class Draft {
-        int quorum = quorum();
-        long downAfterMs = downAfterMs();
-        long failoverTimeoutMs = failoverTimeoutMs();
-        int parallelSyncs = parallelSyncs();
-        long rebootDownAfterMs = rebootDownAfterMs();
-        long hintMs = hintMs();
-        boolean failoverEmptied = failoverEmptied();
-
-        @Nullable
-        String notificationScript = notificationScript();
-
-        @Nullable
-        String clientReconfigScript = clientReconfigScript();
-
-        @Nullable
-        String authUser = authUser();
-
-        @Nullable
-        String authPass = authPass();
-
-        Map<String, String> renamedCommands = renamedCommands();
-
-        MasterSettings done() {
-            return new MasterSettings(
-                    quorum,
-                    downAfterMs,
-                    failoverTimeoutMs,
-                    parallelSyncs,
-                    rebootDownAfterMs,
-                    hintMs,
-                    failoverEmptied,
-                    notificationScript,
-                    clientReconfigScript,
-                    authUser,
-                    authPass,
-                    renamedCommands);
-        }
     }
 }
