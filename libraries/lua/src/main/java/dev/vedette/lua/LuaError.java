@@ -7,12 +7,10 @@ public final class LuaError extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private final @Nullable String text;
     private final boolean hasLocation;
 
     private LuaError(@Nullable String text, boolean hasLocation) {
         super(text, null, false, false);
-        this.text = text;
         this.hasLocation = hasLocation;
     }
 
@@ -34,11 +32,6 @@ public final class LuaError extends Exception {
     /** Returns the error that Lua raises when an allocation fails. */
     public static LuaError outOfMemory() {
         return new LuaError("not enough memory", false);
-    }
-
-    @Nullable
-    String text() {
-        return text;
     }
 
     boolean hasLocation() {

@@ -298,7 +298,7 @@ public final class LuaState implements AutoCloseable {
     }
 
     private static void raise(long caller, LuaError error) {
-        String text = error.text();
+        String text = error.getMessage();
         if (text != null) {
             Lua.setTop(caller, 0);
             String location = "";

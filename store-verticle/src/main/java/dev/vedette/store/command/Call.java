@@ -530,6 +530,17 @@ public final class Call extends Request {
         dispatcher.blocked().blockOnKeys(this, keys, type, deadlineMillis, attempt, timeoutReply, failsOnLoss);
     }
 
+    /** Parses a timeout in milliseconds. Fails the call if it is negative, or if its deadline would overflow. */
+    public long timeoutMillisArg(int arg) {
+        long millis = integerArg(arg, "ERR timeout is not an integer or out of range");
+        if (millis < 0) {
+            fail("ERR timeout is negative");
+        } else if (millis > Long.MAX_VALUE - wallMillis()) {
+            fail("ERR timeout is out of range");
+        }
+        return millis;
+    }
+
     /** Retries the client, which is blocked on keys, after the delay even if no key changes. Replaces an earlier delay. */
     public void retryAfter(long delayMillis) {
         dispatcher.blocked().retryAfter(session, delayMillis);

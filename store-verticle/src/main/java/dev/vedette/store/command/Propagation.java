@@ -3,6 +3,7 @@ package dev.vedette.store.command;
 import dev.vedette.commands.Args;
 import dev.vedette.commands.CommandFlag;
 import dev.vedette.store.state.change.ChangeStream;
+import dev.vedette.syntax.ByteText;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ public final class Propagation {
         REPLACED,
         NOTHING
     }
+
+    private static final byte[] DEL = ByteText.bytes("DEL");
+    private static final byte[] UNLINK = ByteText.bytes("UNLINK");
 
     private final ChangeStream changes;
     private final Call call;
@@ -85,6 +89,18 @@ public final class Propagation {
         if (propagates()) {
             changes.begin(count);
         }
+    }
+
+    /** Like {@link #begin(int)}, and supplies the first two arguments: the name, and a key of the original command. */
+    public void begin(int count, byte[] name, int keyArg) {
+        begin(count);
+        arg(name);
+        copyArg(keyArg);
+    }
+
+    /** Propagates the deletion of the key at argument 1, as UNLINK if {@code lazily} and otherwise as DEL. */
+    public void deletion(boolean lazily) {
+        begin(2, lazily ? UNLINK : DEL, 1);
     }
 
     /** Appends an argument to the command started by {@link #begin}. */

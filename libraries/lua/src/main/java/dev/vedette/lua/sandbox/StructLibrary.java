@@ -79,33 +79,21 @@ final class StructLibrary {
         }
 
         private int size(char letter) throws LuaError {
-            switch (letter) {
-                case 'B', 'b', 'x' -> {
-                    return 1;
-                }
-                case 'H', 'h' -> {
-                    return 2;
-                }
-                case 'f' -> {
-                    return 4;
-                }
-                case 'L', 'l', 'T', 'd' -> {
-                    return 8;
-                }
-                case 'c' -> {
-                    return number(1);
-                }
+            return switch (letter) {
+                case 'B', 'b', 'x' -> 1;
+                case 'H', 'h' -> 2;
+                case 'f' -> 4;
+                case 'L', 'l', 'T', 'd' -> 8;
+                case 'c' -> number(1);
                 case 'i', 'I' -> {
                     int bytes = number(INT_BYTES);
                     if (bytes > INTEGER_BYTES_MAX) {
                         throw LuaError.at("integral size " + bytes + " is larger than limit of " + INTEGER_BYTES_MAX);
                     }
-                    return bytes;
+                    yield bytes;
                 }
-                default -> {
-                    return 0;
-                }
-            }
+                default -> 0;
+            };
         }
 
         boolean isInteger() {

@@ -105,17 +105,7 @@ public record ModuleRecord(String typeName, Content content, long count, List<St
 
     /** Skips the rest of the record, starting with the field whose opcode has been read. */
     private static ModuleRecord unknown(String typeName, long opcode, RdbInput in) throws IOException {
-        switch (Math.clamp(opcode, -1, Integer.MAX_VALUE)) {
-            case MODULE_EOF -> {}
-            case RdbFormat.MODULE_SINT, MODULE_UINT -> in.count64();
-            case RdbFormat.MODULE_FLOAT -> in.skip(Float.BYTES);
-            case RdbFormat.MODULE_DOUBLE -> in.skip(Double.BYTES);
-            case MODULE_STRING -> in.skipString();
-            default -> throw in.corrupt("unknown module opcode " + opcode);
-        }
-        if (opcode != MODULE_EOF) {
-            OpaqueData.skipModuleParts(in);
-        }
+        OpaqueData.skipModuleParts(in, opcode);
         return new ModuleRecord(typeName, Content.UNKNOWN, 0, List.of());
     }
 }

@@ -63,12 +63,14 @@ final class OpaqueData {
 
     /** Skips the fields of a module value, and returns the total length of its strings. */
     static long skipModuleParts(RdbInput in) throws IOException {
+        return skipModuleParts(in, in.count64());
+    }
+
+    /** Like {@link #skipModuleParts(RdbInput)}, when the first field's opcode has been read. */
+    static long skipModuleParts(RdbInput in, long opcode) throws IOException {
         long stringBytes = 0;
-        while (true) {
-            long part = in.count64();
-            if (part == MODULE_EOF) {
-                return stringBytes;
-            } else if (part == MODULE_SINT || part == MODULE_UINT) {
+        for (long part = opcode; part != MODULE_EOF; part = in.count64()) {
+            if (part == MODULE_SINT || part == MODULE_UINT) {
                 in.count64();
             } else if (part == MODULE_FLOAT) {
                 in.skip(4);
@@ -80,6 +82,7 @@ final class OpaqueData {
                 throw in.corrupt("unknown module opcode " + part);
             }
         }
+        return stringBytes;
     }
 
     /** Reads a module type ID, which has nine 6-bit characters and a 10-bit version, and returns the name. */

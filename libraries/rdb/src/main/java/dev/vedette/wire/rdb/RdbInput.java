@@ -18,9 +18,7 @@ final class RdbInput {
     static final long STRING_BYTES_MAX = Integer.MAX_VALUE - 64;
     private static final VarHandle LONG_LE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle LONG_BE = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INT_LE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle INT_BE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final byte[] EMPTY = {};
 
     private final RdbSource source;
@@ -350,11 +348,7 @@ final class RdbInput {
     }
 
     private int intBigEndian() throws IOException {
-        if (limit - at >= 4) {
-            at += 4;
-            return (int) INT_BE.get(buffer, at - 4);
-        }
-        return (int) INT_BE.get(exactly(4), 0);
+        return Integer.reverseBytes(intLittleEndian());
     }
 
     long longLittleEndian() throws IOException {
@@ -366,10 +360,6 @@ final class RdbInput {
     }
 
     long longBigEndian() throws IOException {
-        if (limit - at >= 8) {
-            at += 8;
-            return (long) LONG_BE.get(buffer, at - 8);
-        }
-        return (long) LONG_BE.get(exactly(8), 0);
+        return Long.reverseBytes(longLittleEndian());
     }
 }

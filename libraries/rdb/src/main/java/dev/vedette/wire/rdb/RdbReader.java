@@ -493,42 +493,22 @@ public final class RdbReader {
 
     private void packed(int type, byte[] key, RdbMeta meta, RdbVisitor visitor) throws IOException {
         byte[] bytes = in.string();
-        PackedBlob blob;
-        String failure;
-        switch (type) {
-            case TYPE_HASH_ZIPMAP -> {
-                blob = new ZipmapBlob(bytes);
-                failure = "Zipmap integrity check failed.";
-            }
-            case TYPE_SET_INTSET -> {
-                blob = new IntsetBlob(bytes);
-                failure = "Intset integrity check failed.";
-            }
-            case TYPE_LIST_ZIPLIST -> {
-                blob = new ZiplistBlob(bytes);
-                failure = "List ziplist integrity check failed.";
-            }
-            case TYPE_ZSET_ZIPLIST -> {
-                blob = new ZiplistBlob(bytes);
-                failure = "Zset ziplist integrity check failed.";
-            }
-            case TYPE_HASH_ZIPLIST -> {
-                blob = new ZiplistBlob(bytes);
-                failure = "Hash ziplist integrity check failed.";
-            }
-            case TYPE_ZSET_LISTPACK -> {
-                blob = new ListpackBlob(bytes);
-                failure = "Zset listpack integrity check failed.";
-            }
-            case TYPE_HASH_LISTPACK -> {
-                blob = new ListpackBlob(bytes);
-                failure = "Hash listpack integrity check failed.";
-            }
-            default -> {
-                blob = new ListpackBlob(bytes);
-                failure = "Set listpack integrity check failed.";
-            }
-        }
+        PackedBlob blob = switch (type) {
+            case TYPE_HASH_ZIPMAP -> new ZipmapBlob(bytes);
+            case TYPE_SET_INTSET -> new IntsetBlob(bytes);
+            case TYPE_LIST_ZIPLIST, TYPE_ZSET_ZIPLIST, TYPE_HASH_ZIPLIST -> new ZiplistBlob(bytes);
+            default -> new ListpackBlob(bytes);
+        };
+        String failure = switch (type) {
+            case TYPE_HASH_ZIPMAP -> "Zipmap integrity check failed.";
+            case TYPE_SET_INTSET -> "Intset integrity check failed.";
+            case TYPE_LIST_ZIPLIST -> "List ziplist integrity check failed.";
+            case TYPE_ZSET_ZIPLIST -> "Zset ziplist integrity check failed.";
+            case TYPE_HASH_ZIPLIST -> "Hash ziplist integrity check failed.";
+            case TYPE_ZSET_LISTPACK -> "Zset listpack integrity check failed.";
+            case TYPE_HASH_LISTPACK -> "Hash listpack integrity check failed.";
+            default -> "Set listpack integrity check failed.";
+        };
         int elements = validated(blob, failure);
         if (elements == 0) {
             empty(key, visitor);

@@ -1,5 +1,6 @@
 package dev.vedette.wire.rdb;
 
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,20 +40,6 @@ public interface RdbSource extends Closeable {
 
     /** Wraps a range of an array. */
     static RdbSource of(byte[] bytes, int from, int count) {
-        return new RdbSource() {
-            private int next = from;
-            private final int end = from + count;
-
-            @Override
-            public int fill(byte[] array, int offset, int length) {
-                if (next == end) {
-                    return -1;
-                }
-                int taken = Math.min(length, end - next);
-                System.arraycopy(bytes, next, array, offset, taken);
-                next += taken;
-                return taken;
-            }
-        };
+        return of(new ByteArrayInputStream(bytes, from, count));
     }
 }

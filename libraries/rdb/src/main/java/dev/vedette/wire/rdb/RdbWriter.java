@@ -37,8 +37,6 @@ public final class RdbWriter {
     private static final VarHandle LONG_BE = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INT_LE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INT_BE = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle DOUBLE_LE =
-            MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** As in Redis, strings up to this length are not compressed, because LZF would gain too little. */
     private static final int COMPRESS_ABOVE_BYTES = 20;
@@ -350,9 +348,7 @@ public final class RdbWriter {
     /** Writes the score of the preceding sorted set member. */
     public void score(double score) throws IOException {
         consumeDeclared();
-        ensureCapacity(8);
-        DOUBLE_LE.set(buffer, filled, score);
-        filled += 8;
+        longLittleEndian(Double.doubleToRawLongBits(score));
     }
 
     /**

@@ -336,15 +336,8 @@ public final class ClientCommands {
                 return;
             }
         }
-        long millis = call.integerArg(2, "ERR timeout is not an integer or out of range");
-        if (call.failed()) {
-            return;
-        }
-        if (millis < 0) {
-            call.fail("ERR timeout is negative");
-        } else if (millis > Long.MAX_VALUE - call.wallMillis()) {
-            call.fail("ERR timeout is out of range");
-        } else {
+        long millis = call.timeoutMillisArg(2);
+        if (!call.failed()) {
             long until = millis == 0 ? 0 : call.wallMillis() + millis;
             clients.pauses.begin(Pauses.Purpose.CLIENT_COMMAND, until, all);
             call.out().ok();

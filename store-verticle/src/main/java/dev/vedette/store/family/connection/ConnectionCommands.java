@@ -182,18 +182,12 @@ public final class ConnectionCommands {
     private void replyHello(Call call) {
         Replies out = call.out();
         out.map(7);
-        out.bulk("server");
-        out.bulk("redis");
-        out.bulk("version");
-        out.bulk(config.getString(RedisVersion.DIRECTIVE));
-        out.bulk("proto");
-        out.integer(out.protocol());
-        out.bulk("id");
-        out.integer(call.session().id());
-        out.bulk("mode");
-        out.bulk(call.inClusterMode() ? "cluster" : "standalone");
-        out.bulk("role");
-        out.bulk(call.onReplica() ? "replica" : "master");
+        out.field("server", "redis");
+        out.field("version", config.getString(RedisVersion.DIRECTIVE));
+        out.field("proto", out.protocol());
+        out.field("id", call.session().id());
+        out.field("mode", call.inClusterMode() ? "cluster" : "standalone");
+        out.field("role", call.onReplica() ? "replica" : "master");
         out.bulk("modules");
         ModuleCommands.list(out);
     }

@@ -46,12 +46,9 @@ public final class ModuleCommands {
         out.array(modules.size());
         for (Extension module : modules) {
             out.map(4);
-            out.bulk("name");
-            out.bulk(module.name());
-            out.bulk("ver");
-            out.integer(module.version());
-            out.bulk("path");
-            out.bulk("");
+            out.field("name", module.name());
+            out.field("ver", module.version());
+            out.field("path", "");
             out.bulk("args");
             out.array(0);
         }

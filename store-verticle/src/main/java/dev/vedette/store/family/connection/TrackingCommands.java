@@ -207,8 +207,7 @@ final class TrackingCommands {
         out.bulk("flags");
         out.set(flags.size());
         flags.forEach(out::bulk);
-        out.bulk("redirect");
-        out.integer(redirect(mode));
+        out.field("redirect", redirect(mode));
         out.bulk("prefixes");
         out.array(mode == null ? 0 : mode.prefixes.size());
         if (mode != null) {

@@ -16,6 +16,7 @@ import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
 import dev.vedette.store.state.session.ClientOptions.Flag;
+import dev.vedette.store.state.session.EndlessWait;
 import dev.vedette.store.state.session.Session;
 import dev.vedette.topology.ClusterMap;
 import dev.vedette.topology.Founding;
@@ -149,7 +150,7 @@ public final class ControlCommands {
     }
 
     /** A call that replies with a value once it has received null, or else with the error that it has received. */
-    private static final class Pending implements Session.Wait, Consumer<@Nullable String> {
+    private static final class Pending extends EndlessWait implements Consumer<@Nullable String> {
         private final Session session;
         private final BlockedClients blocked;
         private final Supplier<@Nullable Object> value;
@@ -173,17 +174,6 @@ public final class ControlCommands {
                 blocked.endWait(session, "ERR " + error);
             }
         }
-
-        @Override
-        public long deadlineMillis() {
-            return Long.MAX_VALUE;
-        }
-
-        @Override
-        public void timedOut(Session client) {}
-
-        @Override
-        public void cancel(Session client) {}
 
         @Override
         public boolean survivesRoleChange() {

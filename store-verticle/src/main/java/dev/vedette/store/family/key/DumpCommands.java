@@ -42,8 +42,6 @@ import org.jspecify.annotations.Nullable;
 /** DUMP and RESTORE: serialize and deserialize single values in RDB format. */
 public final class DumpCommands {
 
-    private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ABSTTL = "ABSTTL".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] HPEXPIREAT = "HPEXPIREAT".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FIELDS = "FIELDS".getBytes(StandardCharsets.US_ASCII);
@@ -199,9 +197,7 @@ public final class DumpCommands {
             call.stats().increment(Counter.EXPIRED_KEYS);
             if (replaces) {
                 call.modified(1, NotifyClass.GENERIC, "del");
-                call.propagation().begin(2);
-                call.propagation().arg(call.settings().lazyfreeLazyServerDel ? UNLINK : DEL);
-                call.propagation().copyArg(1);
+                call.propagation().deletion(call.settings().lazyfreeLazyServerDel);
             }
         } else {
             restored.putAt(1, expireAt);
@@ -252,9 +248,7 @@ public final class DumpCommands {
         hash.forEach((fields, offset, length, values, valueOffset, valueLength) -> {
             long fieldExpireAt = hash.expireAt(fields, offset, length);
             if (fieldExpireAt >= 0) {
-                call.propagation().begin(6);
-                call.propagation().arg(HPEXPIREAT);
-                call.propagation().copyArg(1);
+                call.propagation().begin(6, HPEXPIREAT, 1);
                 call.propagation().integer(fieldExpireAt);
                 call.propagation().arg(FIELDS);
                 call.propagation().integer(1);

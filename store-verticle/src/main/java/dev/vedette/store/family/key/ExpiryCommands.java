@@ -21,8 +21,6 @@ import java.util.List;
 public final class ExpiryCommands {
 
     private static final byte[] PEXPIREAT = "PEXPIREAT".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
     private static final String NONDETERMINISTIC = "nondeterministic_output";
 
     private static final int NX = 1;
@@ -94,9 +92,7 @@ public final class ExpiryCommands {
         if (call.isDue(at)) {
             call.remove(1);
             call.modified(1, NotifyClass.GENERIC, "del");
-            call.propagation().begin(2);
-            call.propagation().arg(call.settings().lazyfreeLazyExpire ? UNLINK : DEL);
-            call.propagation().copyArg(1);
+            call.propagation().deletion(call.settings().lazyfreeLazyExpire);
         } else {
             // A replica can receive a time before 1970. Clamp it, because -1 means "no expiry".
             call.setExpireAt(1, Math.max(0, at));
@@ -107,9 +103,7 @@ public final class ExpiryCommands {
     }
 
     private static void propagate(Call call, long at) {
-        call.propagation().begin(call.argc());
-        call.propagation().arg(PEXPIREAT);
-        call.propagation().copyArg(1);
+        call.propagation().begin(call.argc(), PEXPIREAT, 1);
         call.propagation().integer(at);
         for (int i = 3; i < call.argc(); i++) {
             call.propagation().copyArg(i);

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,11 +138,7 @@ public final class MigrateCommand {
         if (options.keysFrom == 0) {
             return new int[] {3};
         }
-        int[] keys = new int[args.count() - options.keysFrom];
-        for (int i = 0; i < keys.length; i++) {
-            keys[i] = options.keysFrom + i;
-        }
-        return keys;
+        return IntStream.range(options.keysFrom, args.count()).toArray();
     }
 
     private static boolean isSecret(Args args, int arg) {

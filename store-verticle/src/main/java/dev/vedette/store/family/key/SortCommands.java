@@ -182,9 +182,11 @@ public final class SortCommands {
         ListValue.Cursor at = list.forward(0);
         for (long i = 0; at.next(); i++) {
             if (i % ELEMENTS_PER_RPUSH == 0) {
-                call.propagation().begin(2 + (int) Math.min(ELEMENTS_PER_RPUSH, list.size() - i));
-                call.propagation().arg(ByteText.bytes("RPUSH"));
-                call.propagation().copyArg(keyArg);
+                call.propagation()
+                        .begin(
+                                2 + (int) Math.min(ELEMENTS_PER_RPUSH, list.size() - i),
+                                ByteText.bytes("RPUSH"),
+                                keyArg);
             }
             call.propagation().arg(Arrays.copyOfRange(at.array(), at.offset(), at.offset() + at.length()));
         }

@@ -253,15 +253,8 @@ public final class ReplicationCommands {
 
     /** Parses a timeout in milliseconds and returns the deadline as Unix time. A timeout of 0 gives Long.MAX_VALUE. */
     private static long deadline(Call call, int argument) {
-        long timeoutMillis = call.integerArg(argument, "ERR timeout is not an integer or out of range");
-        if (!call.failed() && timeoutMillis < 0) {
-            call.fail("ERR timeout is negative");
-        }
-        long deadline = call.wallMillis() + timeoutMillis;
-        if (!call.failed() && deadline < 0) {
-            call.fail("ERR timeout is out of range");
-        }
-        return timeoutMillis == 0 ? Long.MAX_VALUE : deadline;
+        long timeoutMillis = call.timeoutMillisArg(argument);
+        return timeoutMillis == 0 ? Long.MAX_VALUE : call.wallMillis() + timeoutMillis;
     }
 
     private void awaitSaved(Call call) {

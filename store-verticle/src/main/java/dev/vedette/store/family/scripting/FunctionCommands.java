@@ -171,14 +171,9 @@ public final class FunctionCommands {
             call.fail("ERR Function not found");
             return;
         }
-        long keys = call.integerArg(2, "ERR Bad number of keys provided");
-        if (!call.failed() && keys > call.argc() - 3) {
-            call.fail("ERR Number of keys can't be greater than number of args");
-        } else if (!call.failed() && keys < 0) {
-            call.fail("ERR Number of keys can't be negative");
-        }
+        int keys = ScriptCommands.keyCount(call, "ERR Bad number of keys provided");
         if (!call.failed()) {
-            scripting.function(call, function.script(), readOnly, (int) keys);
+            scripting.function(call, function.script(), readOnly, keys);
         }
     }
 
@@ -214,24 +209,20 @@ public final class FunctionCommands {
             out.nil();
         } else {
             out.map(3);
-            out.bulk("name");
-            out.bulk(run.script.name());
+            out.field("name", run.script.name());
             out.bulk("command");
             out.array(run.args.count());
             for (int i = 0; i < run.args.count(); i++) {
                 out.bulk(run.args.array(i), run.args.offset(i), run.args.length(i));
             }
-            out.bulk("duration_ms");
-            out.integer(run.elapsedMillis());
+            out.field("duration_ms", run.elapsedMillis());
         }
         out.bulk("engines");
         out.map(1);
         out.bulk("LUA");
         out.map(2);
-        out.bulk("libraries_count");
-        out.integer(scripting.libraryCount());
-        out.bulk("functions_count");
-        out.integer(scripting.functionCount());
+        out.field("libraries_count", scripting.libraryCount());
+        out.field("functions_count", scripting.functionCount());
     }
 
     // ------------------------------------------------------------------ libraries
@@ -325,23 +316,19 @@ public final class FunctionCommands {
 
     private static void show(Library library, boolean withCode, Replies out) {
         out.map(withCode ? 4 : 3);
-        out.bulk("library_name");
-        out.bulk(library.name());
-        out.bulk("engine");
-        out.bulk("LUA");
+        out.field("library_name", library.name());
+        out.field("engine", "LUA");
         out.bulk("functions");
         out.array(library.functions.size());
         library.functions.forEach((name, function) -> show(name, function, out));
         if (withCode) {
-            out.bulk("library_code");
-            out.bulk(library.source());
+            out.field("library_code", library.source());
         }
     }
 
     private static void show(String name, Library.Function function, Replies out) {
         out.map(3);
-        out.bulk("name");
-        out.bulk(name);
+        out.field("name", name);
         out.bulk("description");
         String description = function.description();
         if (description == null) {

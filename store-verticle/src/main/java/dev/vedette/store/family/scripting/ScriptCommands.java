@@ -159,8 +159,8 @@ public final class ScriptCommands {
     // ------------------------------------------------------------------ running
 
     /** Parses the numkeys argument. Fails the call if it is invalid. */
-    private static int keyCount(Call call) {
-        long keys = call.integerArg(2);
+    static int keyCount(Call call, String notAnInteger) {
+        long keys = call.integerArg(2, notAnInteger);
         if (!call.failed() && keys > call.argc() - 3) {
             call.fail("ERR Number of keys can't be greater than number of args");
         } else if (!call.failed() && keys < 0) {
@@ -191,7 +191,7 @@ public final class ScriptCommands {
         if (refusesToDebug(call)) {
             return;
         }
-        int keys = keyCount(call);
+        int keys = keyCount(call, Errors.NOT_AN_INTEGER);
         if (call.failed()) {
             return;
         }
@@ -210,7 +210,7 @@ public final class ScriptCommands {
             call.fail(NO_SCRIPT);
             return;
         }
-        int keys = keyCount(call);
+        int keys = keyCount(call, Errors.NOT_AN_INTEGER);
         if (call.failed()) {
             return;
         }

@@ -189,8 +189,7 @@ public final class LatencyCommands {
 
     private static void histogram(Replies out, LatencyHistogram histogram) {
         out.map(2);
-        out.bulk("calls");
-        out.integer(histogram.count());
+        out.field("calls", histogram.count());
         out.bulk("histogram_usec");
         int mark = out.open();
         int pairs = 0;

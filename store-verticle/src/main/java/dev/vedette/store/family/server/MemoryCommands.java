@@ -200,12 +200,9 @@ public final class MemoryCommands {
         if (database.size() > 0) {
             fields.name("db." + database.number());
             fields.out.map(3);
-            fields.out.bulk("overhead.hashtable.main");
-            fields.out.integer(database.tableBytes());
-            fields.out.bulk("overhead.hashtable.expires");
-            fields.out.integer(8 * database.ttlCount());
-            fields.out.bulk("overhead.hashtable.slot-to-keys");
-            fields.out.integer(0);
+            fields.out.field("overhead.hashtable.main", database.tableBytes());
+            fields.out.field("overhead.hashtable.expires", 8 * database.ttlCount());
+            fields.out.field("overhead.hashtable.slot-to-keys", 0);
         }
     }
 

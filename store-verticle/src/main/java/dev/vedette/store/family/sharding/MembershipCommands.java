@@ -1,7 +1,5 @@
 package dev.vedette.store.family.sharding;
 
-import static dev.vedette.store.family.sharding.TopologyReplies.field;
-
 import dev.vedette.commands.Args;
 import dev.vedette.commands.Errors;
 import dev.vedette.store.command.Call;
@@ -72,12 +70,12 @@ record MembershipCommands(ClusterMode cluster, Dataset dataset, Roles roles) {
         out.array(links.size());
         for (MessageLinks.Status link : links) {
             out.map(6);
-            field(out, "direction", "to");
-            field(out, "node", link.nodeId());
-            field(out, "create-time", link.createdMillis());
-            field(out, "events", link.unconfirmedBytes() > 0 ? "rw" : "r");
-            field(out, "send-buffer-allocated", link.unconfirmedBytes());
-            field(out, "send-buffer-used", link.unconfirmedBytes());
+            out.field("direction", "to");
+            out.field("node", link.nodeId());
+            out.field("create-time", link.createdMillis());
+            out.field("events", link.unconfirmedBytes() > 0 ? "rw" : "r");
+            out.field("send-buffer-allocated", link.unconfirmedBytes());
+            out.field("send-buffer-used", link.unconfirmedBytes());
         }
     }
 

@@ -84,8 +84,7 @@ record SlotStats(ClusterState state) {
             out.array(2);
             out.integer(slot);
             out.map(1);
-            out.bulk("key-count");
-            out.integer(call.db().slotSize(slot));
+            out.field("key-count", call.db().slotSize(slot));
         }
     }
 }

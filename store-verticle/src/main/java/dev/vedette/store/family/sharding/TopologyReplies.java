@@ -110,10 +110,10 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
                 !state.endpointType().equals("hostname") && !endpoint.hostname().isEmpty();
         out.map((withIp ? 1 : 0) + (withHostname ? 1 : 0));
         if (withIp) {
-            field(out, "ip", endpoint.host());
+            out.field("ip", endpoint.host());
         }
         if (withHostname) {
-            field(out, "hostname", endpoint.hostname());
+            out.field("hostname", endpoint.hostname());
         }
     }
 
@@ -142,21 +142,21 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         String host = state.preferredHost(endpoint);
         boolean named = !endpoint.hostname().isEmpty();
         out.map(6 + (endpoint.port() != 0 ? 1 : 0) + (endpoint.tlsPort() != 0 ? 1 : 0) + (named ? 1 : 0));
-        field(out, "id", node.id());
+        out.field("id", node.id());
         if (endpoint.port() != 0) {
-            field(out, "port", endpoint.port());
+            out.field("port", endpoint.port());
         }
         if (endpoint.tlsPort() != 0) {
-            field(out, "tls-port", endpoint.tlsPort());
+            out.field("tls-port", endpoint.tlsPort());
         }
-        field(out, "ip", endpoint.host());
-        field(out, "endpoint", host == null ? "" : host);
+        out.field("ip", endpoint.host());
+        out.field("endpoint", host == null ? "" : host);
         if (named) {
-            field(out, "hostname", endpoint.hostname());
+            out.field("hostname", endpoint.hostname());
         }
-        field(out, "role", isMaster(node) ? "master" : "replica");
-        field(out, "replication-offset", isSelf(node) ? dataset.changes.offset() : 0);
-        field(out, "health", health(node));
+        out.field("role", isMaster(node) ? "master" : "replica");
+        out.field("replication-offset", isSelf(node) ? dataset.changes.offset() : 0);
+        out.field("health", health(node));
     }
 
     private String health(Node node) {
@@ -166,16 +166,6 @@ record TopologyReplies(ClusterState state, Dataset dataset) {
         // The endpoint of this node is updated only periodically, and not during the initial load.
         boolean loading = state.endpoint(node).loading() || (isSelf(node) && dataset.persistence.load.isBlocking());
         return loading ? "loading" : "online";
-    }
-
-    static void field(Replies out, String name, String value) {
-        out.bulk(name);
-        out.bulk(value);
-    }
-
-    static void field(Replies out, String name, long value) {
-        out.bulk(name);
-        out.integer(value);
     }
 
     /** Returns a new list with the master first. */

@@ -744,4 +744,20 @@ public final class Replies implements ReplyWriter {
         header(type, count);
         length = end;
     }
+
+    /** Writes a name and its value, as one pair of a map. */
+    public void field(String name, long value) {
+        bulk(name);
+        integer(value);
+    }
+
+    public void field(String name, String value) {
+        bulk(name);
+        bulk(value);
+    }
+
+    public void field(String name, byte[] value) {
+        bulk(name);
+        bulk(value);
+    }
 }

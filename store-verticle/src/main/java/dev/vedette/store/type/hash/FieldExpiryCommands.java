@@ -192,9 +192,7 @@ final class FieldExpiryCommands {
         call.db().scheduleFieldExpiry(args.array(1), args.offset(1), args.length(1));
         call.modified(1, NotifyClass.HASH, "hexpire");
         call.notifyFields("hexpire", fields);
-        call.propagation().begin((nx ? 6 : 5) + fields.length);
-        call.propagation().arg(HPEXPIREAT);
-        call.propagation().copyArg(1);
+        call.propagation().begin((nx ? 6 : 5) + fields.length, HPEXPIREAT, 1);
         call.propagation().integer(at);
         if (nx) {
             call.propagation().arg(NX);
@@ -205,9 +203,7 @@ final class FieldExpiryCommands {
     private static void reportDeleted(Call call, HashValue hash, int[] fields) {
         call.modified(1, NotifyClass.HASH, "hdel");
         call.notifyFields("hdel", fields);
-        call.propagation().begin(2 + fields.length);
-        call.propagation().arg(HDEL);
-        call.propagation().copyArg(1);
+        call.propagation().begin(2 + fields.length, HDEL, 1);
         for (int field : fields) {
             call.propagation().copyArg(field);
         }
@@ -337,9 +333,7 @@ final class FieldExpiryCommands {
             }
             call.modified(1, NotifyClass.HASH, "hpersist");
             call.notifyFields("hpersist", kept);
-            call.propagation().begin(4 + kept.length);
-            call.propagation().arg(HPERSIST);
-            call.propagation().copyArg(1);
+            call.propagation().begin(4 + kept.length, HPERSIST, 1);
             fields(call, kept);
         }
     }
@@ -415,9 +409,7 @@ final class FieldExpiryCommands {
         int end = options.end;
         boolean plain = !options.timed() && !keepsTtl;
         int words = end - options.from;
-        call.propagation().begin(plain ? 2 + words : options.timed() ? 6 + words : 5 + words);
-        call.propagation().arg(plain ? HSET : HSETEX);
-        call.propagation().copyArg(1);
+        call.propagation().begin(plain ? 2 + words : options.timed() ? 6 + words : 5 + words, plain ? HSET : HSETEX, 1);
         if (options.timed()) {
             call.propagation().arg(PXAT);
             call.propagation().integer(options.expireAt);
@@ -435,9 +427,7 @@ final class FieldExpiryCommands {
 
     /** Propagates a new value for the field at argument 2 as HSETEX KEEPTTL, so that replicas keep the field's TTL. */
     static void propagateKeepingTime(Call call, byte[] value) {
-        call.propagation().begin(7);
-        call.propagation().arg(HSETEX);
-        call.propagation().copyArg(1);
+        call.propagation().begin(7, HSETEX, 1);
         call.propagation().arg(KEEPTTL);
         call.propagation().arg(FIELDS);
         call.propagation().integer(1);

@@ -211,10 +211,7 @@ final class HashCommands {
             call.out().integer(0);
             return;
         }
-        HashValue hash = existing == null ? new HashValue() : existing;
-        admit(call, hash, 2, 4);
-        set(call, hash, 2, args.array(3), args.offset(3), args.length(3), false);
-        putIfNew(call, existing, hash);
+        setPairs(call, existing, 2, 4, false);
         call.out().integer(1);
         changed(call, 1, "hset");
     }
@@ -323,9 +320,7 @@ final class HashCommands {
             FieldExpiryCommands.propagateKeepingTime(call, text);
             return;
         }
-        call.propagation().begin(4);
-        call.propagation().arg(HSET);
-        call.propagation().copyArg(1);
+        call.propagation().begin(4, HSET, 1);
         call.propagation().copyArg(2);
         call.propagation().arg(text);
     }

@@ -54,7 +54,7 @@ final class BlockingListCommands {
                     .arity(4)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.BLOCKING)
                     .keys(at(1, ACCESS_DELETE), at(2, INSERT))
-                    .runs(BlockingListCommands::brpoplpush),
+                    .runs(call -> moveOrWait(call, Side.RIGHT, Side.LEFT, 3)),
             ListCommands.list("blmpop", "Pops elements from the first non-empty list, blocking until there is one.")
                     .since("7.0.0")
                     .complexity("O(N+M) for N keys and M elements popped.")
@@ -93,10 +93,6 @@ final class BlockingListCommands {
         }
     }
 
-    private static void brpoplpush(Call call) {
-        moveOrWait(call, Side.RIGHT, Side.LEFT, 3);
-    }
-
     private static void moveOrWait(Call call, Side from, Side to, int timeoutArg) {
         long deadlineMillis = call.deadlineArg(timeoutArg);
         if (call.failed()) {
@@ -129,15 +125,11 @@ final class BlockingListCommands {
             return;
         }
         if (call.command().name().equals("brpoplpush")) {
-            call.propagation().begin(3);
-            call.propagation().arg(RPOPLPUSH);
-            call.propagation().copyArg(1);
+            call.propagation().begin(3, RPOPLPUSH, 1);
             call.propagation().copyArg(2);
             return;
         }
-        call.propagation().begin(5);
-        call.propagation().arg(LMOVE);
-        call.propagation().copyArg(1);
+        call.propagation().begin(5, LMOVE, 1);
         call.propagation().copyArg(2);
         // Match Redis's stream byte for byte: LEFT and RIGHT as the client sent them, or in lower case after blocking.
         if (afterWait) {

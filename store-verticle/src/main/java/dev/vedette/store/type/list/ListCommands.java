@@ -252,9 +252,7 @@ final class ListCommands {
         } else {
             replyEnd(out, list, side);
         }
-        call.propagation().begin(counted ? 3 : 2);
-        call.propagation().arg(side.popCommand());
-        call.propagation().copyArg(arg);
+        call.propagation().begin(counted ? 3 : 2, side.popCommand(), arg);
         if (counted) {
             call.propagation().integer(taken);
         }
@@ -353,34 +351,24 @@ final class ListCommands {
         if (call.failed()) {
             return;
         }
-        if (list == null) {
-            replyPositions(call, new Positions(), count);
-        } else {
-            replyPositions(call, positions(call, list, rank, count, maxLen == 0 ? Long.MAX_VALUE : maxLen), count);
-        }
-    }
-
-    /** The indexes of LPOS's matches, counted from the head, in the order found. */
-    private static final class Positions {
-        private long[] at = new long[1];
-        private int count;
-
-        void add(long position) {
-            if (count == at.length) {
-                at = java.util.Arrays.copyOf(at, count * 2);
-            }
-            at[count++] = position;
+        Replies out = call.out();
+        int mark = count < 0 ? 0 : out.open();
+        int found = list == null ? 0 : writePositions(call, list, rank, count, maxLen == 0 ? Long.MAX_VALUE : maxLen);
+        if (count >= 0) {
+            out.closeArray(mark, found);
+        } else if (found == 0) {
+            out.nil();
         }
     }
 
     /**
-     * Finds the indexes of matching elements.
+     * Writes the indexes of matching elements, counted from the head, and returns their number.
      *
      * @param rank the first match to return, counted from 1; a negative rank searches from the tail
      * @param count maximum number of matches: 0 for all, -1 for one
      * @param maxLen maximum number of elements to compare
      */
-    private static Positions positions(Call call, ListValue list, long rank, long count, long maxLen) {
+    private static int writePositions(Call call, ListValue list, long rank, long count, long maxLen) {
         Args args = call.args();
         byte[] array = args.array(2);
         int offset = args.offset(2);
@@ -390,28 +378,15 @@ final class ListCommands {
         // Long.MIN_VALUE cannot be negated. Redis skips no match for that rank.
         long left = rank == Long.MIN_VALUE ? 0 : Math.abs(rank) - 1;
         long wanted = count == 0 ? Long.MAX_VALUE : Math.abs(count);
-        Positions found = new Positions();
+        int found = 0;
         ListValue.Cursor cursor = (backward ? Side.RIGHT : Side.LEFT).from(list);
-        for (long i = 0; i < maxLen && found.count < wanted && cursor.next(); i++) {
+        for (long i = 0; i < maxLen && found < wanted && cursor.next(); i++) {
             if (cursor.same(array, offset, length) && left-- <= 0) {
-                found.add(backward ? size - 1 - i : i);
+                call.out().integer(backward ? size - 1 - i : i);
+                found++;
             }
         }
         return found;
-    }
-
-    private static void replyPositions(Call call, Positions found, long count) {
-        Replies out = call.out();
-        if (count >= 0) {
-            out.array(found.count);
-            for (int i = 0; i < found.count; i++) {
-                out.integer(found.at[i]);
-            }
-        } else if (found.count == 0) {
-            out.nil();
-        } else {
-            out.integer(found.at[0]);
-        }
     }
 
     // ------------------------------------------------------------------ insert, replace and remove

@@ -144,8 +144,6 @@ final class SetCommands {
     private static final int MEMBERS_PER_SREM = 1024;
 
     private static final byte[] SREM = "SREM".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] DEL = "DEL".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] UNLINK = "UNLINK".getBytes(StandardCharsets.US_ASCII);
 
     /**
      * As in Redis, SPOP chooses the encoding again if it removes at least this many times as many members as remain.
@@ -324,7 +322,7 @@ final class SetCommands {
         }
         byte[] member = set.removeRandom();
         call.modified(1, NotifyClass.SET, "spop");
-        beginRemoval(call, 1);
+        call.propagation().begin(3, SREM, 1);
         call.propagation().arg(member);
         call.out().bulk(member);
         call.removeIfEmpty(1, set);
@@ -353,18 +351,12 @@ final class SetCommands {
         }
     }
 
-    private static void beginRemoval(Call call, int members) {
-        call.propagation().begin(2 + members);
-        call.propagation().arg(SREM);
-        call.propagation().copyArg(1);
-    }
-
     private static void popAll(Call call, SetValue set) {
         byte[] key = call.bytes(1);
         replyMembers(call.out(), set);
         call.db().remove(key, 0, key.length);
         call.notifyOnly(1, NotifyClass.GENERIC, "del");
-        call.propagation().command(call.settings().lazyfreeLazyServerDel ? UNLINK : DEL, key);
+        call.propagation().deletion(call.settings().lazyfreeLazyServerDel);
     }
 
     private static void popSome(Call call, SetValue set, int count) {
@@ -374,7 +366,7 @@ final class SetCommands {
             byte[] member = set.removeRandom();
             call.out().bulk(member);
             if (i % MEMBERS_PER_SREM == 0) {
-                beginRemoval(call, Math.min(MEMBERS_PER_SREM, count - i));
+                call.propagation().begin(2 + Math.min(MEMBERS_PER_SREM, count - i), SREM, 1);
             }
             call.propagation().arg(member);
         }

@@ -62,42 +62,42 @@ final class GeoCommands {
                     .arity(-7)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(GeoCommands::geosearch),
+                    .runs(call -> GeoSearch.run(call, GeoSearch.Form.SEARCH)),
             geo("geosearchstore", "Finds the members of a geo index within a circle or a box and stores them at a key.")
                     .since("6.2.0")
                     .complexity("O(N+log(M)) for N members in the shape's bounding box and M in the set.")
                     .arity(-8)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM)
                     .keys(at(1, OVERWRITE), at(2, READ))
-                    .runs(GeoCommands::geosearchstore),
+                    .runs(call -> GeoSearch.run(call, GeoSearch.Form.SEARCH_STORE)),
             geo("georadius", "Finds or stores the members of a geo index within a radius of a point.")
                     .since("3.2.0")
                     .complexity("O(N+log(M)) for N members in the circle's bounding box and M in the set.")
                     .arity(-6)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.MOVABLEKEYS)
                     .keys(at(1, READ), after("STORE", 6, OVERWRITE), after("STOREDIST", 6, OVERWRITE))
-                    .runs(GeoCommands::georadius),
+                    .runs(call -> GeoSearch.run(call, GeoSearch.Form.RADIUS)),
             geo("georadius_ro", "Finds the members of a geo index within a radius of a point.")
                     .since("3.2.10")
                     .complexity("O(N+log(M)) for N members in the circle's bounding box and M in the set.")
                     .arity(-6)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(GeoCommands::georadiusReadOnly),
+                    .runs(call -> GeoSearch.run(call, GeoSearch.Form.RADIUS_READONLY)),
             geo("georadiusbymember", "Finds or stores the members of a geo index within a radius of a member.")
                     .since("3.2.0")
                     .complexity("O(N+log(M)) for N members in the circle's bounding box and M in the set.")
                     .arity(-5)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.MOVABLEKEYS)
                     .keys(at(1, READ), after("STORE", 5, OVERWRITE), after("STOREDIST", 5, OVERWRITE))
-                    .runs(GeoCommands::georadiusbymember),
+                    .runs(call -> GeoSearch.run(call, GeoSearch.Form.RADIUS_BY_MEMBER)),
             geo("georadiusbymember_ro", "Finds the members of a geo index within a radius of a member.")
                     .since("3.2.10")
                     .complexity("O(N+log(M)) for N members in the circle's bounding box and M in the set.")
                     .arity(-5)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(GeoCommands::georadiusbymemberReadOnly));
+                    .runs(call -> GeoSearch.run(call, GeoSearch.Form.RADIUS_BY_MEMBER_READONLY)));
 
     private static final byte[] ZADD = "zadd".getBytes(StandardCharsets.US_ASCII);
 
@@ -299,31 +299,5 @@ final class GeoCommands {
                 replyCoordinates(call.out(), GeoHash.longitude(score), GeoHash.latitude(score));
             }
         }
-    }
-
-    // ------------------------------------------------------------------ searches
-
-    private static void geosearch(Call call) {
-        GeoSearch.run(call, GeoSearch.Form.SEARCH);
-    }
-
-    private static void geosearchstore(Call call) {
-        GeoSearch.run(call, GeoSearch.Form.SEARCH_STORE);
-    }
-
-    private static void georadius(Call call) {
-        GeoSearch.run(call, GeoSearch.Form.RADIUS);
-    }
-
-    private static void georadiusReadOnly(Call call) {
-        GeoSearch.run(call, GeoSearch.Form.RADIUS_READONLY);
-    }
-
-    private static void georadiusbymember(Call call) {
-        GeoSearch.run(call, GeoSearch.Form.RADIUS_BY_MEMBER);
-    }
-
-    private static void georadiusbymemberReadOnly(Call call) {
-        GeoSearch.run(call, GeoSearch.Form.RADIUS_BY_MEMBER_READONLY);
     }
 }

@@ -55,25 +55,8 @@ final class GeoSearch {
     private static final Comparator<Match> NEAREST_FIRST = Comparator.comparingDouble(Match::meters);
 
     /** A matching member with its position and its distance from the center. */
-    private static final class Match {
-        private final byte[] member;
-        private final double longitude;
-        private final double latitude;
-        private final double meters;
-        private final double score;
-
-        Match(SortedSetValue.Ranked found, double longitude, double latitude, double meters) {
-            this.member = found.member();
-            this.longitude = longitude;
-            this.latitude = latitude;
-            this.meters = meters;
-            this.score = found.score();
-        }
-
-        double meters() {
-            return meters;
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Match(byte[] member, double score, double longitude, double latitude, double meters) {}
 
     private final Call call;
     private final Form form;
@@ -346,13 +329,13 @@ final class GeoSearch {
             return places;
         }
         GeoShape.MatchVisitor collector = (member, placeLongitude, placeLatitude, meters) -> {
-            places.add(new Match(member, placeLongitude, placeLatitude, meters));
+            places.add(new Match(member.member(), member.score(), placeLongitude, placeLatitude, meters));
             return !any || places.size() < count;
         };
         if (polygon != null) {
             polygon.search(source, collector);
         } else if (byBox) {
-            new GeoShape.Box(longitude, latitude, width * metersOfUnit, height * metersOfUnit)
+            new GeoShape.Box(longitude, latitude, width * metersOfUnit / 2, height * metersOfUnit / 2)
                     .search(source, collector);
         } else {
             new GeoShape.Circle(longitude, latitude, radius * metersOfUnit).search(source, collector);

@@ -32,9 +32,21 @@ abstract sealed class GeoShape {
     final double longitude;
     final double latitude;
 
-    private GeoShape(double longitude, double latitude) {
+    /** The distance from the center to the western and eastern edges. */
+    final double halfWidthMeters;
+
+    /** The distance from the center to the northern and southern edges. */
+    final double halfHeightMeters;
+
+    /** The distance from the center to the shape's farthest point. */
+    final double reachMeters;
+
+    private GeoShape(double longitude, double latitude, double halfWidth, double halfHeight, double reach) {
         this.longitude = longitude;
         this.latitude = latitude;
+        this.halfWidthMeters = halfWidth;
+        this.halfHeightMeters = halfHeight;
+        this.reachMeters = reach;
     }
 
     /** Receives the members that a search finds. Returns false to stop the search. */
@@ -43,46 +55,19 @@ abstract sealed class GeoShape {
         boolean place(SortedSetValue.Ranked member, double longitude, double latitude, double meters);
     }
 
-    /** Returns the distance from the center to the shape's farthest point. */
-    abstract double reachMeters();
-
-    /** Returns the distance from the center to the western and eastern edges. */
-    abstract double halfWidthMeters();
-
-    /** Returns the distance from the center to the northern and southern edges. */
-    abstract double halfHeightMeters();
-
     /** Returns the distance in meters from the center to a position, or -1 if the position is outside the shape. */
     abstract double distanceWithin(double longitude, double latitude);
 
     /** All positions within {@code meters} of the center. */
     static final class Circle extends GeoShape {
-        private final double meters;
-
         Circle(double longitude, double latitude, double meters) {
-            super(longitude, latitude);
-            this.meters = meters;
-        }
-
-        @Override
-        double reachMeters() {
-            return meters;
-        }
-
-        @Override
-        double halfWidthMeters() {
-            return meters;
-        }
-
-        @Override
-        double halfHeightMeters() {
-            return meters;
+            super(longitude, latitude, meters, meters, meters);
         }
 
         @Override
         double distanceWithin(double longitude, double latitude) {
             double distance = GeoHash.distance(this.longitude, this.latitude, longitude, latitude);
-            return distance > meters ? -1 : distance;
+            return distance > reachMeters ? -1 : distance;
         }
     }
 
@@ -90,34 +75,19 @@ abstract sealed class GeoShape {
      * All positions within half the height (along the meridian) and half the width (along the parallel) of the center.
      */
     static final class Box extends GeoShape {
-        private final double widthMeters;
-        private final double heightMeters;
-
-        Box(double longitude, double latitude, double widthMeters, double heightMeters) {
-            super(longitude, latitude);
-            this.widthMeters = widthMeters;
-            this.heightMeters = heightMeters;
-        }
-
-        @Override
-        double reachMeters() {
-            return Math.sqrt(halfWidthMeters() * halfWidthMeters() + halfHeightMeters() * halfHeightMeters());
-        }
-
-        @Override
-        double halfWidthMeters() {
-            return widthMeters / 2;
-        }
-
-        @Override
-        double halfHeightMeters() {
-            return heightMeters / 2;
+        Box(double longitude, double latitude, double halfWidth, double halfHeight) {
+            super(
+                    longitude,
+                    latitude,
+                    halfWidth,
+                    halfHeight,
+                    Math.sqrt(halfWidth * halfWidth + halfHeight * halfHeight));
         }
 
         @Override
         double distanceWithin(double longitude, double latitude) {
-            if (GeoHash.latitudeDistance(latitude, this.latitude) > heightMeters / 2
-                    || GeoHash.distance(longitude, latitude, this.longitude, latitude) > widthMeters / 2) {
+            if (GeoHash.latitudeDistance(latitude, this.latitude) > halfHeightMeters
+                    || GeoHash.distance(longitude, latitude, this.longitude, latitude) > halfWidthMeters) {
                 return -1;
             }
             return GeoHash.distance(this.longitude, this.latitude, longitude, latitude);
@@ -168,11 +138,11 @@ abstract sealed class GeoShape {
     }
 
     private Cells cells() {
-        double up = GeoHash.degrees(halfHeightMeters());
+        double up = GeoHash.degrees(halfHeightMeters);
         // The edge nearer to the pole spans more degrees.
         double pole = latitude < 0 ? latitude - up : latitude + up;
-        double aside = GeoHash.degrees(halfWidthMeters()) / GeoHash.cosine(pole);
-        Cells cells = new Cells(steps(reachMeters()), aside, up);
+        double aside = GeoHash.degrees(halfWidthMeters) / GeoHash.cosine(pole);
+        Cells cells = new Cells(steps(reachMeters), aside, up);
         return cells.steps > 1 && !cells.coverTheShape() ? new Cells(cells.steps - 1, aside, up) : cells;
     }
 

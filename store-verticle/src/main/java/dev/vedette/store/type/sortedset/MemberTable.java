@@ -4,10 +4,11 @@ import dev.vedette.keyspace.ElementGroup;
 import dev.vedette.keyspace.HashDirectory;
 import dev.vedette.keyspace.KeyHash;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hash table of a large sorted set. Each entry is one array: a fixed-length header for the caller's use, followed
+ * The hash table of a large sorted set. Each entry is one array: a header that holds the score, followed
  * by the member's bytes.
  *
  * <p>Like a database, it uses extendible hashing. A directory indexed by the top hash bits points to segments of at
@@ -36,7 +37,6 @@ final class MemberTable {
     /** Array header size plus average padding, in bytes. */
     private static final int MEMBER_OVERHEAD_BYTES = 16;
 
-    private final int header;
     /**
      * Identifies the segments that this table may modify. Replacing the token makes all existing segments
      * copy-on-write.
@@ -76,7 +76,7 @@ final class MemberTable {
             this.tags = new byte[slotCount];
         }
 
-        int find(long hash, byte[] member, int offset, int length, int header) {
+        int find(long hash, byte[] member, int offset, int length) {
             byte tag = tag(hash);
             byte[] tags = this.tags;
             int mask = tags.length - 1;
@@ -89,8 +89,8 @@ final class MemberTable {
                 if (at == tag) {
                     byte[] entry = slots[slot];
                     if (entry != null
-                            && entry.length - header == length
-                            && Arrays.equals(entry, header, entry.length, member, offset, offset + length)) {
+                            && entry.length - ScoreTree.HEADER == length
+                            && Arrays.equals(entry, ScoreTree.HEADER, entry.length, member, offset, offset + length)) {
                         return slot;
                     }
                 }
@@ -142,7 +142,7 @@ final class MemberTable {
             return used >= tags.length - (tags.length >>> 3);
         }
 
-        void removeAt(int slot, int header) {
+        void removeAt(int slot) {
             int mask = tags.length - 1;
             int hole = slot;
             int next = slot;
@@ -152,7 +152,7 @@ final class MemberTable {
                     break;
                 }
                 byte[] entry = slots[next];
-                int home = entry == null ? next : (int) hashOf(entry, header) & mask;
+                int home = entry == null ? next : (int) hashOf(entry) & mask;
                 // An entry may move back only if its home slot is not between the hole and its current slot.
                 if ((next - home & mask) >= (next - hole & mask)) {
                     slots[hole] = entry;
@@ -165,12 +165,12 @@ final class MemberTable {
             used--;
         }
 
-        void resize(int slotCount, int header) {
+        void resize(int slotCount) {
             byte[] @Nullable [] old = slots;
             slots = new byte[slotCount] @Nullable [];
             tags = new byte[slotCount];
             used = 0;
-            takeAll(old, header);
+            takeAll(old);
         }
 
         Segment own(Object newOwner) {
@@ -181,18 +181,17 @@ final class MemberTable {
             return own;
         }
 
-        void takeAll(byte[] @Nullable [] from, int header) {
+        void takeAll(byte[] @Nullable [] from) {
             for (byte[] entry : from) {
                 if (entry != null) {
-                    insert(hashOf(entry, header), entry);
+                    insert(hashOf(entry), entry);
                 }
             }
         }
     }
 
-    /** Creates an empty table whose entries have {@code header} bytes before the member. */
-    MemberTable(int header, int sizeHint) {
-        this.header = header;
+    /** Creates an empty table presized for {@code sizeHint} members. */
+    MemberTable(int sizeHint) {
         int slotCount = SLOTS_MIN;
         while (slotCount < SLOTS_MAX && slotCount - (slotCount >>> 3) <= sizeHint) {
             slotCount <<= 1;
@@ -201,7 +200,6 @@ final class MemberTable {
     }
 
     private MemberTable(MemberTable other) {
-        header = other.header;
         directory = other.directory.clone();
         globalDepth = other.globalDepth;
         deepest = other.deepest;
@@ -238,8 +236,8 @@ final class MemberTable {
         return (byte) (hash >>> 32 | 0x80);
     }
 
-    static long hashOf(byte[] entry, int header) {
-        return KeyHash.of(entry, header, entry.length - header);
+    static long hashOf(byte[] entry) {
+        return KeyHash.of(entry, ScoreTree.HEADER, entry.length - ScoreTree.HEADER);
     }
 
     int size() {
@@ -260,7 +258,7 @@ final class MemberTable {
     /** Returns the member's entry, or null. {@code hash} must be the member's {@link KeyHash}. */
     byte @Nullable [] find(long hash, byte[] member, int offset, int length) {
         Segment segment = directory[index(hash)];
-        int slot = segment.find(hash, member, offset, length, header);
+        int slot = segment.find(hash, member, offset, length);
         return slot < 0 ? null : segment.slots[slot];
     }
 
@@ -269,7 +267,7 @@ final class MemberTable {
         Segment segment = ownSegment(hash);
         while (segment.isFull()) {
             if (segment.tags.length < SLOTS_MAX) {
-                segment.resize(segment.tags.length * 2, header);
+                segment.resize(segment.tags.length * 2);
             } else {
                 split(hash, segment);
                 segment = directory[index(hash)];
@@ -283,7 +281,7 @@ final class MemberTable {
     /** Replaces the existing entry that has the same member. */
     void replace(long hash, byte[] entry) {
         Segment segment = ownSegment(hash);
-        int slot = segment.find(hash, entry, header, entry.length - header, header);
+        int slot = segment.find(hash, entry, ScoreTree.HEADER, entry.length - ScoreTree.HEADER);
         if (slot < 0) {
             throw new IllegalStateException("the member to replace is not in the table");
         }
@@ -293,13 +291,13 @@ final class MemberTable {
     /** Removes the member and returns its entry, or null if it is not present. */
     byte @Nullable [] remove(long hash, byte[] member, int offset, int length) {
         Segment segment = directory[index(hash)];
-        int slot = segment.find(hash, member, offset, length, header);
+        int slot = segment.find(hash, member, offset, length);
         if (slot < 0) {
             return null;
         }
         byte[] entry = segment.slots[slot];
         segment = ownSegment(hash);
-        segment.removeAt(slot, header);
+        segment.removeAt(slot);
         size--;
         if (entry != null) {
             memberBytes -= entry.length + MEMBER_OVERHEAD_BYTES;
@@ -329,7 +327,7 @@ final class MemberTable {
         long bit = 1L << (64 - depth);
         for (byte[] entry : full.slots) {
             if (entry != null) {
-                long entryHash = hashOf(entry, header);
+                long entryHash = hashOf(entry);
                 ((entryHash & bit) == 0 ? low : high).insert(entryHash, entry);
             }
         }
@@ -350,8 +348,8 @@ final class MemberTable {
             }
             boolean frozen = segment.frozen || buddy.frozen || buddy.owner != token;
             Segment merged = new Segment(segment.depth - 1, SLOTS_MAX, token, frozen);
-            merged.takeAll(segment.slots, header);
-            merged.takeAll(buddy.slots, header);
+            merged.takeAll(segment.slots);
+            merged.takeAll(buddy.slots);
             int firstOfBoth = first & ~span;
             Arrays.fill(directory, firstOfBoth, firstOfBoth + 2 * span, merged);
             if (segment.depth == globalDepth) {
@@ -367,7 +365,7 @@ final class MemberTable {
             slotCount >>>= 1;
         }
         if (slotCount < segment.tags.length) {
-            segment.resize(slotCount, header);
+            segment.resize(slotCount);
         }
     }
 
@@ -416,17 +414,11 @@ final class MemberTable {
         return new Walk();
     }
 
-    /** Receives the entries of a scan. */
-    @FunctionalInterface
-    interface EntryVisitor {
-        void entry(byte[] entry);
-    }
-
     /**
      * Runs one scan step: visits about {@code count} entries and returns the next cursor, or 0 when done. A member that
      * exists throughout the scan is visited at least once.
      */
-    long scan(long cursor, long count, EntryVisitor visitor) {
+    long scan(long cursor, long count, Consumer<byte[]> visitor) {
         long from = cursor << HashDirectory.CURSOR_SHIFT;
         long visited = 0;
         do {
@@ -434,9 +426,9 @@ final class MemberTable {
             long next = HashDirectory.scanEnd(from, segment.depth, segment.used, count);
             for (byte[] entry : segment.slots) {
                 if (entry != null) {
-                    long hash = hashOf(entry, header);
+                    long hash = hashOf(entry);
                     if (Long.compareUnsigned(hash, from) >= 0 && (next == 0 || Long.compareUnsigned(hash, next) < 0)) {
-                        visitor.entry(entry);
+                        visitor.accept(entry);
                         visited++;
                     }
                 }

@@ -88,16 +88,8 @@ sealed interface Range {
     record ByName(Bound min, Bound max) implements Range {
 
         /** A bound: a member name, or {@code -} or {@code +} for negative or positive infinity. */
-        static final class Bound {
-            private final byte @Nullable [] name;
-            private final boolean open;
-            private final boolean afterAll;
-
-            private Bound(byte @Nullable [] name, boolean open, boolean afterAll) {
-                this.name = name;
-                this.open = open;
-                this.afterAll = afterAll;
-            }
+        @SuppressWarnings("ArrayRecordComponent") // Never compared.
+        record Bound(byte @Nullable [] name, boolean open, boolean afterAll) {
 
             static @Nullable Bound arg(Args args, int arg) {
                 int length = args.length(arg);

@@ -256,15 +256,7 @@ final class ScoreTree {
     }
 
     /** The position of an element. */
-    static final class Position {
-        Leaf leaf;
-        int index;
-
-        private Position(Leaf leaf, int index) {
-            this.leaf = leaf;
-            this.index = index;
-        }
-    }
+    record Position(Leaf leaf, int index) {}
 
     /** Returns the position of the element with the rank, which must be less than the size. */
     Position select(int rank) {

@@ -15,7 +15,7 @@ final class ScoredMembers {
 
     /** Creates an empty accumulator, presized for {@code sizeHint} members. */
     public ScoredMembers(int sizeHint) {
-        table = new MemberTable(ScoreTree.HEADER, sizeHint);
+        table = new MemberTable(sizeHint);
     }
 
     /** Returns the number of members. */

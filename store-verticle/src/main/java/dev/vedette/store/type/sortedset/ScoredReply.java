@@ -3,15 +3,7 @@ package dev.vedette.store.type.sortedset;
 import dev.vedette.store.state.session.Replies;
 
 /** Writes an array of members, optionally with scores: flat in RESP2, as nested pairs in RESP3. */
-final class ScoredReply {
-
-    private final Replies out;
-    private final boolean withScores;
-
-    private ScoredReply(Replies out, boolean withScores) {
-        this.out = out;
-        this.withScores = withScores;
-    }
+record ScoredReply(Replies out, boolean withScores) {
 
     /** Writes the array header for the given number of members. */
     static ScoredReply begin(Replies out, long members, boolean withScores) {

@@ -81,40 +81,25 @@ final class SortedSetAlgebraCommands {
 
     /** The AGGREGATE option: how a member's scores from several sets are combined. */
     private enum Aggregate {
-        SUM {
-            @Override
-            double of(double score, double other) {
-                double sum = score + other;
-                // As in Redis, +inf plus -inf is 0.
-                return Double.isNaN(sum) ? 0 : sum;
-            }
-        },
-        MIN {
-            @Override
-            double of(double score, double other) {
-                return other < score ? other : score;
-            }
-        },
-        MAX {
-            @Override
-            double of(double score, double other) {
-                return other > score ? other : score;
-            }
-        },
+        SUM,
+        MIN,
+        MAX,
         /** Sums the weights of the sets that hold the member, ignoring its scores. */
-        COUNT {
-            @Override
-            double of(double score, double other) {
-                return SUM.of(score, other);
-            }
-        };
+        COUNT;
 
         /** Returns the contribution of one set for a member with this score. */
         double weighted(ScoreSource source, double score) {
             return this == COUNT ? source.weight : source.weight * score;
         }
 
-        abstract double of(double score, double other);
+        double of(double score, double other) {
+            return switch (this) {
+                // As in Redis, +inf plus -inf is 0.
+                case SUM, COUNT -> numberOrZero(score + other);
+                case MIN -> other < score ? other : score;
+                case MAX -> other > score ? other : score;
+            };
+        }
 
         static @Nullable Aggregate arg(Args args, int arg) {
             if (args.is(arg, "sum")) {

@@ -49,7 +49,7 @@ final class SortedSetCommands {
                     .arity(4)
                     .flags(CommandFlag.WRITE, CommandFlag.DENYOOM, CommandFlag.FAST)
                     .keys(at(1, ACCESS_UPDATE))
-                    .runs(SortedSetCommands::zincrby),
+                    .runs(call -> put(call, call.args(), 2, SortedSetValue.INCR, false)),
             zset("zrem", "Removes members from a sorted set, and deletes the key if none remain.")
                     .since("1.2.0")
                     .complexity("O(M*log(N)) for M members given and a set of N.")
@@ -82,28 +82,28 @@ final class SortedSetCommands {
                     .arity(4)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, READ))
-                    .runs(SortedSetCommands::zcount),
+                    .runs(call -> replyCount(call, Range.ByScore.arg(call, 2, 3))),
             zset("zlexcount", "Counts the sorted set members in a lexicographic range. All scores must be equal.")
                     .since("2.8.9")
                     .complexity("O(log(N)) for a set of N members.")
                     .arity(4)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, READ))
-                    .runs(SortedSetCommands::zlexcount),
+                    .runs(call -> replyCount(call, Range.ByName.arg(call, 2, 3))),
             zset("zrank", "Returns a member's rank, counted from 0 at the lowest score.")
                     .since("2.0.0")
                     .complexity("O(log(N))")
                     .arity(-3)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, READ))
-                    .runs(SortedSetCommands::zrank),
+                    .runs(call -> replyRank(call, false)),
             zset("zrevrank", "Returns a member's rank, counted from 0 at the highest score.")
                     .since("2.0.0")
                     .complexity("O(log(N))")
                     .arity(-3)
                     .flags(CommandFlag.READONLY, CommandFlag.FAST)
                     .keys(at(1, READ))
-                    .runs(SortedSetCommands::zrevrank),
+                    .runs(call -> replyRank(call, true)),
             zset("zrandmember", "Returns random members of a sorted set without removing them.")
                     .since("6.2.0")
                     .complexity("O(N) for N members returned.")
@@ -126,14 +126,14 @@ final class SortedSetCommands {
                     .arity(-2)
                     .flags(CommandFlag.WRITE, CommandFlag.FAST)
                     .keys(at(1, ACCESS_DELETE))
-                    .runs(SortedSetPops::zpopmin),
+                    .runs(call -> SortedSetPops.pop(call, false)),
             zset("zpopmax", "Pops the members with the highest scores.")
                     .since("5.0.0")
                     .complexity("O(M*log(N)) for M members popped from a set of N.")
                     .arity(-2)
                     .flags(CommandFlag.WRITE, CommandFlag.FAST)
                     .keys(at(1, ACCESS_DELETE))
-                    .runs(SortedSetPops::zpopmax),
+                    .runs(call -> SortedSetPops.pop(call, true)),
             zset(
                             "bzpopmin",
                             "Pops the lowest-scored member of the first non-empty sorted set, blocking until there is one.")
@@ -142,7 +142,7 @@ final class SortedSetCommands {
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.FAST)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
-                    .runs(SortedSetPops::bzpopmin),
+                    .runs(call -> SortedSetPops.popOrWait(call, false)),
             zset(
                             "bzpopmax",
                             "Pops the highest-scored member of the first non-empty sorted set, blocking until there is one.")
@@ -151,7 +151,7 @@ final class SortedSetCommands {
                     .arity(-3)
                     .flags(CommandFlag.WRITE, CommandFlag.BLOCKING, CommandFlag.FAST)
                     .keys(range(1, -2, 1, ACCESS_DELETE))
-                    .runs(SortedSetPops::bzpopmax),
+                    .runs(call -> SortedSetPops.popOrWait(call, true)),
             zset("zmpop", "Pops the lowest- or highest-scored members of the first non-empty sorted set.")
                     .since("7.0.0")
                     .complexity("O(K+M*log(N)) for K keys, and M members popped from a set of N.")
@@ -236,10 +236,6 @@ final class SortedSetCommands {
             return "ERR INCR option supports a single increment-element pair";
         }
         return null;
-    }
-
-    private static void zincrby(Call call) {
-        put(call, call.args(), 2, SortedSetValue.INCR, false);
     }
 
     /** Adds the score-member pairs of a ZADD, starting at argument {@code first}. */
@@ -366,14 +362,6 @@ final class SortedSetCommands {
         }
     }
 
-    private static void zrank(Call call) {
-        replyRank(call, false);
-    }
-
-    private static void zrevrank(Call call) {
-        replyRank(call, true);
-    }
-
     private static void replyRank(Call call, boolean fromHighest) {
         Args args = call.args();
         boolean withScore = call.argc() > 3;
@@ -412,14 +400,6 @@ final class SortedSetCommands {
         }
     }
 
-    private static void zcount(Call call) {
-        replyCount(call, Range.ByScore.arg(call, 2, 3));
-    }
-
-    private static void zlexcount(Call call) {
-        replyCount(call, Range.ByName.arg(call, 2, 3));
-    }
-
     private static void replyCount(Call call, @Nullable Range range) {
         if (range == null) {
             return;
@@ -444,8 +424,7 @@ final class SortedSetCommands {
         if (set == null) {
             call.out().nil();
         } else {
-            SortedSetValue.Ranked chosen =
-                    chosen(set, ThreadLocalRandom.current().nextInt((int) set.size()));
+            SortedSetValue.Ranked chosen = set.at(ThreadLocalRandom.current().nextInt((int) set.size()));
             call.out().bulk(chosen.array(), chosen.offset(), chosen.length());
         }
     }
@@ -482,7 +461,7 @@ final class SortedSetCommands {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         ScoredReply reply = ScoredReply.begin(out, count, withScores);
         for (long i = 0; i < count && !out.isMuted(); i++) {
-            reply.member(chosen(set, random.nextInt((int) set.size())));
+            reply.member(set.at(random.nextInt((int) set.size())));
         }
     }
 
@@ -496,7 +475,7 @@ final class SortedSetCommands {
             while (drawn.size() < count) {
                 int rank = random.nextInt(size);
                 if (drawn.add(rank)) {
-                    reply.member(chosen(set, rank));
+                    reply.member(set.at(rank));
                 }
             }
             return;
@@ -510,12 +489,6 @@ final class SortedSetCommands {
                 wanted--;
             }
         }
-    }
-
-    private static SortedSetValue.Ranked chosen(SortedSetValue set, int rank) {
-        SortedSetValue.Ranked ranked = set.ranked(rank, false);
-        ranked.next();
-        return ranked;
     }
 
     // ------------------------------------------------------------------ ZSCAN

@@ -19,15 +19,7 @@ final class SortedSetPops {
 
     // ------------------------------------------------------------------ ZPOPMIN and ZPOPMAX
 
-    static void zpopmin(Call call) {
-        pop(call, false);
-    }
-
-    static void zpopmax(Call call) {
-        pop(call, true);
-    }
-
-    private static void pop(Call call, boolean max) {
+    static void pop(Call call, boolean max) {
         if (call.argc() > 3) {
             call.fail(Errors.SYNTAX);
             return;
@@ -91,22 +83,15 @@ final class SortedSetPops {
             out.array(taken);
         }
         take(call, key, set, taken, request.high(), count > 0);
-        call.propagation().begin(count == 0 ? 2 : 3);
-        call.propagation().arg(request.high() ? ZPOPMAX : ZPOPMIN);
-        call.propagation().copyArg(key);
+        call.propagation().begin(count == 0 ? 2 : 3, request.high() ? ZPOPMAX : ZPOPMIN, key);
         if (count > 0) {
             call.propagation().integer(taken);
         }
         return true;
     }
 
-    static void bzpopmin(Call call) {
-        new MultiPop(1, call.argc() - 1, false, 0)
-                .popOrWait(call, call.argc() - 1, ValueType.ZSET, SortedSetPops::popWithKey);
-    }
-
-    static void bzpopmax(Call call) {
-        new MultiPop(1, call.argc() - 1, true, 0)
+    static void popOrWait(Call call, boolean max) {
+        new MultiPop(1, call.argc() - 1, max, 0)
                 .popOrWait(call, call.argc() - 1, ValueType.ZSET, SortedSetPops::popWithKey);
     }
 

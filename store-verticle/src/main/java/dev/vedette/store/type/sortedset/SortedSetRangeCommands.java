@@ -28,35 +28,35 @@ final class SortedSetRangeCommands {
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(SortedSetRangeCommands::zrange),
+                    .runs(call -> reply(call, new Selection(call, 1, By.OPTION, false, false))),
             zset("zrevrange", "Reads a range of a sorted set by rank, highest score first.")
                     .since("1.2.0")
                     .complexity("O(log(N)+M) for M members returned from a set of N.")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(SortedSetRangeCommands::zrevrange),
+                    .runs(call -> reply(call, new Selection(call, 1, By.RANK, true, false))),
             zset("zrangebyscore", "Reads the sorted set members in a score range, lowest score first.")
                     .since("1.0.5")
                     .complexity("O(log(N)+M) for a set of N members and M returned or skipped by LIMIT.")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(SortedSetRangeCommands::zrangebyscore),
+                    .runs(call -> reply(call, new Selection(call, 1, By.SCORE, false, false))),
             zset("zrevrangebyscore", "Reads the sorted set members in a score range, highest score first.")
                     .since("2.2.0")
                     .complexity("O(log(N)+M) for a set of N members and M returned or skipped by LIMIT.")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(SortedSetRangeCommands::zrevrangebyscore),
+                    .runs(call -> reply(call, new Selection(call, 1, By.SCORE, true, false))),
             zset("zrangebylex", "Reads the sorted set members in a lexicographic range. All scores must be equal.")
                     .since("2.8.9")
                     .complexity("O(log(N)+M) for a set of N members and M returned or skipped by LIMIT.")
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(SortedSetRangeCommands::zrangebylex),
+                    .runs(call -> reply(call, new Selection(call, 1, By.NAME, false, false))),
             zset(
                             "zrevrangebylex",
                             "Reads the sorted set members in a lexicographic range, in reverse. All scores must be equal.")
@@ -65,7 +65,7 @@ final class SortedSetRangeCommands {
                     .arity(-4)
                     .flags(CommandFlag.READONLY)
                     .keys(at(1, READ))
-                    .runs(SortedSetRangeCommands::zrevrangebylex),
+                    .runs(call -> reply(call, new Selection(call, 1, By.NAME, true, false))),
             zset("zrangestore", "Copies a range of a sorted set to another key.")
                     .since("6.2.0")
                     .complexity("O(log(N)+M) for M members copied from a set of N.")
@@ -86,14 +86,14 @@ final class SortedSetRangeCommands {
                     .arity(4)
                     .flags(CommandFlag.WRITE)
                     .keys(at(1, DELETE))
-                    .runs(SortedSetRangeCommands::zremrangebyscore),
+                    .runs(call -> remove(call, Range.ByScore.arg(call, 2, 3), "zremrangebyscore")),
             zset("zremrangebylex", "Removes the sorted set members in a lexicographic range. All scores must be equal.")
                     .since("2.8.9")
                     .complexity("O(log(N)+M) for M members removed from a set of N.")
                     .arity(4)
                     .flags(CommandFlag.WRITE)
                     .keys(at(1, DELETE))
-                    .runs(SortedSetRangeCommands::zremrangebylex));
+                    .runs(call -> remove(call, Range.ByName.arg(call, 2, 3), "zremrangebylex")));
 
     private SortedSetRangeCommands() {}
 
@@ -107,30 +107,6 @@ final class SortedSetRangeCommands {
     }
 
     // ------------------------------------------------------------------ reading and storing
-
-    private static void zrange(Call call) {
-        reply(call, new Selection(call, 1, By.OPTION, true, false, false));
-    }
-
-    private static void zrevrange(Call call) {
-        reply(call, new Selection(call, 1, By.RANK, false, true, false));
-    }
-
-    private static void zrangebyscore(Call call) {
-        reply(call, new Selection(call, 1, By.SCORE, false, false, false));
-    }
-
-    private static void zrevrangebyscore(Call call) {
-        reply(call, new Selection(call, 1, By.SCORE, false, true, false));
-    }
-
-    private static void zrangebylex(Call call) {
-        reply(call, new Selection(call, 1, By.NAME, false, false, false));
-    }
-
-    private static void zrevrangebylex(Call call) {
-        reply(call, new Selection(call, 1, By.NAME, false, true, false));
-    }
 
     /** The parsed arguments of a range command: the range, its direction, LIMIT and WITHSCORES. */
     private static final class Selection {
@@ -146,10 +122,10 @@ final class SortedSetRangeCommands {
         private int to;
 
         /** Parses the arguments. Replies with an error if they are invalid. */
-        Selection(Call call, int keyArg, By by, boolean acceptsRev, boolean reverse, boolean stores) {
+        Selection(Call call, int keyArg, By by, boolean reverse, boolean stores) {
             this.by = by;
             this.reverse = reverse;
-            readOptions(call, keyArg + 3, acceptsRev, stores);
+            readOptions(call, keyArg + 3, by == By.OPTION, stores);
             if (this.by == By.OPTION) {
                 this.by = By.RANK;
             }
@@ -258,7 +234,7 @@ final class SortedSetRangeCommands {
     }
 
     private static void zrangestore(Call call) {
-        Selection selection = new Selection(call, 2, By.OPTION, true, false, true);
+        Selection selection = new Selection(call, 2, By.OPTION, false, true);
         if (call.failed()) {
             return;
         }
@@ -283,13 +259,7 @@ final class SortedSetRangeCommands {
 
     /** If scores differ, the members in a lexicographic range depend on the encoding, and a replica could select others. */
     private static boolean hasMixedScores(SortedSetValue set) {
-        return scoreAt(set, 0) != scoreAt(set, (int) set.size() - 1);
-    }
-
-    private static double scoreAt(SortedSetValue set, int rank) {
-        SortedSetValue.Ranked member = set.ranked(rank, false);
-        member.next();
-        return member.score();
+        return set.at(0).score() != set.at((int) set.size() - 1).score();
     }
 
     /** Stores the result at the first key and replies with its size. */
@@ -306,14 +276,6 @@ final class SortedSetRangeCommands {
     private static void zremrangebyrank(Call call) {
         Range range = Range.ByRank.arg(call, 2);
         remove(call, call.failed() ? null : range, "zremrangebyrank");
-    }
-
-    private static void zremrangebyscore(Call call) {
-        remove(call, Range.ByScore.arg(call, 2, 3), "zremrangebyscore");
-    }
-
-    private static void zremrangebylex(Call call) {
-        remove(call, Range.ByName.arg(call, 2, 3), "zremrangebylex");
     }
 
     private static void remove(Call call, @Nullable Range range, String event) {

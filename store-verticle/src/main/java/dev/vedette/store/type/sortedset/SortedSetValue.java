@@ -64,7 +64,7 @@ public final class SortedSetValue extends PackableValue {
      */
     public static SortedSetValue forMember(int length, int entriesMax, int memberBytesMax) {
         return entriesMax == 0 || length > memberBytesMax
-                ? new SortedSetValue(null, new MemberTable(ScoreTree.HEADER, 1), new ScoreTree())
+                ? new SortedSetValue(null, new MemberTable(1), new ScoreTree())
                 : new SortedSetValue(new PackedScores(), null, null);
     }
 
@@ -87,12 +87,12 @@ public final class SortedSetValue extends PackableValue {
         if (small != null) {
             return new SortedSetValue(small.copy(), null, null);
         }
-        MemberTable members = new MemberTable(ScoreTree.HEADER, table().size());
+        MemberTable members = new MemberTable(table().size());
         ScoreTree order = new ScoreTree();
         Ranked all = ranked(0, false);
         while (all.next()) {
             byte[] element = ScoreTree.element(all.score, all.array, all.offset, all.length);
-            members.insert(MemberTable.hashOf(element, ScoreTree.HEADER), element);
+            members.insert(MemberTable.hashOf(element), element);
             order.insert(element);
         }
         return new SortedSetValue(null, members, order);
@@ -224,12 +224,12 @@ public final class SortedSetValue extends PackableValue {
     }
 
     private void toTree(PackedScores small) {
-        MemberTable members = new MemberTable(ScoreTree.HEADER, small.count() + 1);
+        MemberTable members = new MemberTable(small.count() + 1);
         ScoreTree order = new ScoreTree();
         for (int at = 0; at < small.end(); at = small.after(at)) {
             byte[] element =
                     ScoreTree.element(small.score(at), small.data(), small.memberOffset(at), small.memberLength(at));
-            members.insert(MemberTable.hashOf(element, ScoreTree.HEADER), element);
+            members.insert(MemberTable.hashOf(element), element);
             order.insert(element);
         }
         packed = null;
@@ -318,11 +318,7 @@ public final class SortedSetValue extends PackableValue {
         for (int i = from; i < to; i++) {
             byte[] element = tree().at(from);
             tree().remove(element);
-            table().remove(
-                            MemberTable.hashOf(element, ScoreTree.HEADER),
-                            element,
-                            ScoreTree.HEADER,
-                            element.length - ScoreTree.HEADER);
+            table().remove(MemberTable.hashOf(element), element, ScoreTree.HEADER, element.length - ScoreTree.HEADER);
         }
     }
 
@@ -355,8 +351,8 @@ public final class SortedSetValue extends PackableValue {
             }
             if (small == null) {
                 ScoreTree.Position position = tree().select(rank);
-                leaf = position.leaf;
-                index = position.index;
+                leaf = position.leaf();
+                index = position.index();
             } else if (down) {
                 int[] offsets = new int[left];
                 for (int i = 0; i < left; i++) {
@@ -437,6 +433,13 @@ public final class SortedSetValue extends PackableValue {
     /** Returns an iterator that starts at the rank, in descending order if {@code down} is set. */
     public Ranked ranked(int rank, boolean down) {
         return new Ranked(rank, down);
+    }
+
+    /** Returns an iterator that is positioned on the member with the rank. */
+    Ranked at(int rank) {
+        Ranked member = ranked(rank, false);
+        member.next();
+        return member;
     }
 
     /** Visits every member: in descending order for a packed set, otherwise in no particular order. */

@@ -23,7 +23,6 @@ final class ClaimPropagator {
     private static final byte[] LASTID = word("LASTID");
     private static final int CLAIM_WORDS = 14;
     private static final int SETID_WORDS = 7;
-    private static final int CREATE_WORDS = 5;
 
     private final Call call;
     private final byte[] key;
@@ -77,11 +76,6 @@ final class ClaimPropagator {
 
     /** Propagates XGROUP CREATECONSUMER. Used when no XCLAIM will create the consumer. */
     void consumer(byte[] name) {
-        call.propagation().begin(CREATE_WORDS);
-        call.propagation().arg(XGROUP);
-        call.propagation().arg(CREATECONSUMER);
-        call.propagation().arg(key);
-        call.propagation().arg(group.name());
-        call.propagation().arg(name);
+        call.propagation().command(XGROUP, CREATECONSUMER, key, group.name(), name);
     }
 }

@@ -61,12 +61,7 @@ final class IdArgs {
 
     /** Parses an ID, {@code -} or {@code +}. */
     static @Nullable StreamId idOrInfinity(Call call, int arg) {
-        Args args = call.args();
-        StreamId id = parse(args.array(arg), args.offset(arg), args.length(arg), 0, true);
-        if (id == null) {
-            call.fail(INVALID);
-        }
-        return id;
+        return bound(call, arg, false, 0);
     }
 
     /** Parses XADD's ID, which may be {@code millis-*} to generate the sequence. */

@@ -81,12 +81,7 @@ final class ReadOptions {
     }
 
     private void block(Call call, int arg) {
-        long millis = call.integerArg(arg, "ERR timeout is not an integer or out of range");
-        if (millis < 0) {
-            call.fail("ERR timeout is negative");
-        } else if (millis > Long.MAX_VALUE - call.wallMillis()) {
-            call.fail("ERR timeout is out of range");
-        }
+        long millis = call.timeoutMillisArg(arg);
         blocks = true;
         deadlineMillis = millis == 0 || millis > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : call.wallMillis() + millis;
     }

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.stream;
 
+import dev.vedette.commands.Args;
 import dev.vedette.wire.rdb.Listpack;
 
 /**
@@ -43,7 +44,7 @@ final class StreamBlock {
     /**
      * Creates an empty block whose header holds the field names at indexes {@code first}, {@code first + 2} and so on.
      */
-    static StreamBlock begin(StreamId id, StreamWords words, int first, int fields, Object owner) {
+    static StreamBlock begin(StreamId id, Args words, int first, int fields, Object owner) {
         long room = Listpack.HEADER_BYTES + 5L * Listpack.INTEGER_BYTES_MAX;
         for (int i = 0; i < fields; i++) {
             room += Listpack.sizeMax(words.length(first + 2 * i));
@@ -132,7 +133,7 @@ final class StreamBlock {
     /**
      * Appends an entry, whose ID must be greater than all others. Its fields and values start at index {@code first}.
      */
-    void add(StreamId id, StreamWords words, int first, int fields) {
+    void add(StreamId id, Args words, int first, int fields) {
         boolean same = hasFields(words, first, fields);
         int flags = same ? SAME_FIELDS : 0;
         int elements = 3 + (same ? fields : 2 * fields + 1);
@@ -162,7 +163,7 @@ final class StreamBlock {
         Listpack.updateHeader(p, at, elements + 1);
     }
 
-    private boolean hasFields(StreamWords words, int first, int fields) {
+    private boolean hasFields(Args words, int first, int fields) {
         if (headFields() != fields) {
             return false;
         }

@@ -17,7 +17,6 @@ import dev.vedette.store.command.Command;
 import dev.vedette.store.state.instance.Settings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that add, read and remove stream entries. */
@@ -81,7 +80,7 @@ public final class StreamCommands {
     // ------------------------------------------------------------------ XADD
 
     private static void xadd(Call call) {
-        Trimming trimming = Trimming.ofXadd(call);
+        Trimming trimming = Trimming.of(call, true);
         if (trimming == null) {
             return;
         }
@@ -122,8 +121,7 @@ public final class StreamCommands {
         if (present == null) {
             call.put(1, stream);
         }
-        stream.add(
-                id, words(call.args()), first, words / 2, settings.streamNodeMaxBytes, settings.streamNodeMaxEntries);
+        stream.add(id, call.args(), first, words / 2, settings.streamNodeMaxBytes, settings.streamNodeMaxEntries);
         if (message != null) {
             message.record(stream, id);
             noteFeature(call, ValueFeature.STREAM_IDEMPOTENCE);
@@ -144,9 +142,7 @@ public final class StreamCommands {
     /** Propagates XADD without options, then the idempotency record, then the trimming, which may remove the entry. */
     private static void propagateInSteps(
             Call call, Trimming trimming, StreamId id, @Nullable IdempotentMessage message) {
-        call.propagation().begin(2 + call.argc() - trimming.end());
-        call.propagation().arg(XADD);
-        call.propagation().copyArg(1);
+        call.propagation().begin(2 + call.argc() - trimming.end(), XADD, 1);
         call.propagation().arg(EntryReplies.word(id));
         for (int i = trimming.end() + 1; i < call.argc(); i++) {
             call.propagation().copyArg(i);
@@ -184,25 +180,6 @@ public final class StreamCommands {
             sum += args.length(i);
         }
         return sum;
-    }
-
-    private static StreamWords words(Args args) {
-        return new StreamWords() {
-            @Override
-            public byte[] array(int i) {
-                return args.array(i);
-            }
-
-            @Override
-            public int offset(int i) {
-                return args.offset(i);
-            }
-
-            @Override
-            public int length(int i) {
-                return args.length(i);
-            }
-        };
     }
 
     /** Propagates a deterministic form of the command, with the generated ID and an exact trimming threshold. */
@@ -306,7 +283,7 @@ public final class StreamCommands {
     }
 
     private static void xtrim(Call call) {
-        Trimming trimming = Trimming.ofXtrim(call);
+        Trimming trimming = Trimming.of(call, false);
         if (trimming == null) {
             return;
         }
@@ -406,8 +383,7 @@ public final class StreamCommands {
         if (ahead.isEmpty() || call.fromMaster()) {
             return;
         }
-        call.propagation()
-                .command(IntStream.range(0, call.argc()).mapToObj(call::bytes).toArray(byte[][]::new));
+        call.propagation().command(call.args().toArrays());
         for (StreamGroup group : ahead) {
             group.setLast(group.lastId(), stream.entriesAdded());
             new ClaimPropagator(call, call.bytes(1), group).lastId();

@@ -65,37 +65,4 @@ public final class StreamConsumer {
     public long pending() {
         return owned.size();
     }
-
-    /** Returns an iterator over the IDs of this consumer's pending entries. */
-    public Owned ownedIds() {
-        return new Owned(owned);
-    }
-
-    /** Iterates over IDs in ascending order. Adding or removing an ID invalidates it. */
-    public static final class Owned {
-        private final StreamIds ids;
-        private long position = -1;
-        private boolean begun;
-
-        private Owned(StreamIds ids) {
-            this.ids = ids;
-        }
-
-        /** Advances to the next ID. Returns false at the end. */
-        public boolean next() {
-            position = begun ? ids.next(position) : ids.first();
-            begun = true;
-            return position >= 0;
-        }
-
-        /** Returns the millisecond part of the current ID. */
-        public long millis() {
-            return ids.millis(position);
-        }
-
-        /** Returns the sequence part of the current ID. */
-        public long sequence() {
-            return ids.sequence(position);
-        }
-    }
 }

@@ -14,7 +14,6 @@ import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.command.Help;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -68,11 +67,6 @@ final class StreamGroupCommands {
     private static Command sub(String name, String summary, int arity, List<String> keyFlags) {
         KeySpec key = at(2, keyFlags);
         return stream(name, summary).arity(arity).flags(CommandFlag.WRITE).keys(key);
-    }
-
-    /** Decodes bytes as Latin-1, so that an error reply repeats them unchanged. */
-    static String latin(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     /** Replies with Redis's error for invalid subcommand arguments. */
@@ -131,7 +125,7 @@ final class StreamGroupCommands {
     }
 
     /** Returns the named group. Replies with NOGROUP and returns null if the stream has no such group. */
-    private static @Nullable StreamGroup group(Call call, @Nullable StreamValue stream) {
+    static @Nullable StreamGroup group(Call call, @Nullable StreamValue stream) {
         if (stream == null) {
             return null;
         }

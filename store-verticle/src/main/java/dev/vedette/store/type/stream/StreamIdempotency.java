@@ -1,5 +1,7 @@
 package dev.vedette.store.type.stream;
 
+import dev.vedette.wire.rdb.RdbIdempotence.Message;
+import dev.vedette.wire.rdb.RdbIdempotence.Producer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,14 +25,6 @@ final class StreamIdempotency {
     private static final int PRODUCER_BYTES = 280;
     private static final int RECORD_BYTES = 144;
 
-    /** A producer and its records, oldest first. The array must not be modified. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    public record Producer(byte[] id, List<Message> messages) {}
-
-    /** An idempotent ID and the entry that it created. The array must not be modified. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    public record Message(byte[] iid, StreamId entry) {}
-
     /** One producer's records, oldest first. Only the instance whose token is {@code owner} may modify them. */
     private record Window(Object owner, LinkedHashMap<ByteBuffer, StreamId> records) {}
 
@@ -44,8 +38,6 @@ final class StreamIdempotency {
     private long added;
     private long duplicates;
     private long bytes;
-
-    StreamIdempotency() {}
 
     /** Returns a copy that shares each producer's records copy-on-write. */
     StreamIdempotency copy() {
@@ -206,7 +198,8 @@ final class StreamIdempotency {
         if (producers != null) {
             producers.forEach((name, window) -> {
                 List<Message> messages = new ArrayList<>(window.records.size());
-                window.records.forEach((iid, entry) -> messages.add(new Message(iid.array(), entry)));
+                window.records.forEach(
+                        (iid, entry) -> messages.add(new Message(iid.array(), entry.millis(), entry.sequence())));
                 all.add(new Producer(name.array(), messages));
             });
         }

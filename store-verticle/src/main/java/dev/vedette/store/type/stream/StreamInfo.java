@@ -66,11 +66,6 @@ final class StreamInfo {
         EntryReplies.id(out, id);
     }
 
-    private static void named(Replies out, String name, long number) {
-        out.bulk(name);
-        out.integer(number);
-    }
-
     private static void namedOrNil(Replies out, String name, long number, long unknown) {
         out.bulk(name);
         if (number == unknown) {
@@ -105,12 +100,12 @@ final class StreamInfo {
 
     private static void replyHead(Call call, StreamValue stream) {
         Replies out = call.out();
-        named(out, "length", stream.size());
-        named(out, "radix-tree-keys", stream.blockCount());
-        named(out, "radix-tree-nodes", stream.radixTreeNodes());
+        out.field("length", stream.size());
+        out.field("radix-tree-keys", stream.blockCount());
+        out.field("radix-tree-nodes", stream.radixTreeNodes());
         named(out, "last-generated-id", stream.lastId());
         named(out, "max-deleted-entry-id", stream.maxDeletedId());
-        named(out, "entries-added", stream.entriesAdded());
+        out.field("entries-added", stream.entriesAdded());
         named(out, "recorded-first-entry-id", stream.firstId());
     }
 
@@ -118,12 +113,12 @@ final class StreamInfo {
         Replies out = call.out();
         StreamIdempotency state = stream.idempotency();
         boolean unset = state.durationSeconds() == 0;
-        named(out, "idmp-duration", unset ? call.settings().streamIdmpDurationSeconds : state.durationSeconds());
-        named(out, "idmp-maxsize", unset ? call.settings().streamIdmpMaxSize : state.maxSize());
-        named(out, "pids-tracked", state.liveProducers(call.nowMillis()));
-        named(out, "iids-tracked", state.liveRecords(call.nowMillis()));
-        named(out, "iids-added", state.added());
-        named(out, "iids-duplicates", state.duplicates());
+        out.field("idmp-duration", unset ? call.settings().streamIdmpDurationSeconds : state.durationSeconds());
+        out.field("idmp-maxsize", unset ? call.settings().streamIdmpMaxSize : state.maxSize());
+        out.field("pids-tracked", state.liveProducers(call.nowMillis()));
+        out.field("iids-tracked", state.liveRecords(call.nowMillis()));
+        out.field("iids-added", state.added());
+        out.field("iids-duplicates", state.duplicates());
     }
 
     private static void replyShort(Call call, StreamValue stream) {
@@ -131,7 +126,7 @@ final class StreamInfo {
         out.map(16);
         replyHead(call, stream);
         replyIdempotency(call, stream);
-        named(out, "groups", stream.groups().size());
+        out.field("groups", stream.groups().size());
         out.bulk("first-entry");
         replyOne(out, stream.cursor(StreamId.MIN, StreamId.MAX, false));
         out.bulk("last-entry");
@@ -167,11 +162,10 @@ final class StreamInfo {
 
     private static void replyGroup(Replies out, StreamValue stream, StreamGroup group, long count) {
         out.map(8);
-        out.bulk("name");
-        out.bulk(group.name());
+        out.field("name", group.name());
         replyProgress(out, stream, group);
-        named(out, "pel-count", group.pending());
-        named(out, "nacked-count", group.released());
+        out.field("pel-count", group.pending());
+        out.field("nacked-count", group.released());
         out.bulk("pending");
         int mark = out.open();
         int shown = 0;
@@ -201,11 +195,10 @@ final class StreamInfo {
 
     private static void replyConsumer(Replies out, StreamGroup group, StreamConsumer consumer, long count) {
         out.map(5);
-        out.bulk("name");
-        out.bulk(consumer.name());
-        named(out, "seen-time", consumer.seenAtMillis());
-        named(out, "active-time", consumer.activeAtMillis());
-        named(out, "pel-count", consumer.pending());
+        out.field("name", consumer.name());
+        out.field("seen-time", consumer.seenAtMillis());
+        out.field("active-time", consumer.activeAtMillis());
+        out.field("pel-count", consumer.pending());
         out.bulk("pending");
         int mark = out.open();
         int shown = 0;
@@ -232,35 +225,27 @@ final class StreamInfo {
         out.array(stream.groups().size());
         for (StreamGroup group : stream.groups()) {
             out.map(6);
-            out.bulk("name");
-            out.bulk(group.name());
-            named(out, "consumers", group.consumers().size());
-            named(out, "pending", group.pending());
+            out.field("name", group.name());
+            out.field("consumers", group.consumers().size());
+            out.field("pending", group.pending());
             replyProgress(out, stream, group);
         }
     }
 
     private static void consumers(Call call) {
-        StreamValue stream = present(call);
-        if (stream == null) {
-            return;
-        }
-        StreamGroup group = stream.group(call.bytes(3));
+        StreamGroup group = StreamGroupCommands.group(call, present(call));
         if (group == null) {
-            call.fail("NOGROUP No such consumer group '" + call.args().latin(3) + "' for key name '"
-                    + call.args().latin(2) + "'");
             return;
         }
         Replies out = call.out();
         out.array(group.consumers().size());
         for (StreamConsumer consumer : group.consumers()) {
             out.map(4);
-            out.bulk("name");
-            out.bulk(consumer.name());
-            named(out, "pending", consumer.pending());
-            named(out, "idle", Math.max(0, call.nowMillis() - consumer.seenAtMillis()));
+            out.field("name", consumer.name());
+            out.field("pending", consumer.pending());
+            out.field("idle", Math.max(0, call.nowMillis() - consumer.seenAtMillis()));
             long activeAt = consumer.activeAtMillis();
-            named(out, "inactive", activeAt == StreamConsumer.NEVER ? -1 : Math.max(0, call.nowMillis() - activeAt));
+            out.field("inactive", activeAt == StreamConsumer.NEVER ? -1 : Math.max(0, call.nowMillis() - activeAt));
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.command.Call;
 import dev.vedette.store.command.Command;
 import dev.vedette.store.state.session.Replies;
+import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -90,7 +91,7 @@ final class StreamReads {
         StreamValue stream = call.ofType(entry, StreamValue.class);
         if (!call.failed() && options.grouped && (stream == null || stream.group(options.group) == null)) {
             call.fail("NOGROUP No such key '" + call.args().latin(options.firstKey + i) + "' or consumer group '"
-                    + StreamGroupCommands.latin(options.group) + "' in XREADGROUP with GROUP option");
+                    + ByteText.of(options.group) + "' in XREADGROUP with GROUP option");
         }
         return stream;
     }

@@ -8,7 +8,6 @@ import dev.vedette.wire.rdb.RdbIdempotence;
 import dev.vedette.wire.rdb.RdbStream;
 import dev.vedette.wire.rdb.RdbWriter;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Streams, with their consumer groups and idempotent producers. */
@@ -36,8 +35,8 @@ public final class StreamType implements DataType<StreamValue> {
     public void write(StreamValue stream, RdbWriter out) throws IOException {
         out.beginStream(stream.blockCount());
         for (int i = 0; i < stream.blockCount(); i++) {
-            out.streamBlock(
-                    stream.blockMillis(i), stream.blockSequence(i), stream.blockArray(i), 0, stream.blockLength(i));
+            StreamBlock block = stream.block(i);
+            out.streamBlock(block.millis, block.sequence, block.pack, 0, block.bytes());
         }
         RdbStream state = new RdbStream(
                 stream.size(),
@@ -60,21 +59,11 @@ public final class StreamType implements DataType<StreamValue> {
     }
 
     private static RdbIdempotence idempotence(StreamIdempotency state) {
-        List<RdbIdempotence.Producer> producers = new ArrayList<>();
-        for (StreamIdempotency.Producer producer : state.producers()) {
-            List<RdbIdempotence.Message> messages = producer.messages().stream()
-                    .map(message -> new RdbIdempotence.Message(
-                            message.iid(),
-                            message.entry().millis(),
-                            message.entry().sequence()))
-                    .toList();
-            producers.add(new RdbIdempotence.Producer(producer.id(), messages));
-        }
         boolean unset = state.durationSeconds() == 0;
         return new RdbIdempotence(
                 unset ? RdbIdempotence.UNUSED.durationSeconds() : state.durationSeconds(),
                 unset ? RdbIdempotence.UNUSED.maxSize() : state.maxSize(),
-                producers,
+                state.producers(),
                 state.added(),
                 state.duplicates());
     }
@@ -90,9 +79,9 @@ public final class StreamType implements DataType<StreamValue> {
         out.streamConsumers(group.consumers().size());
         for (StreamConsumer consumer : group.consumers()) {
             out.streamConsumer(consumer.name(), consumer.seenAtMillis(), consumer.activeAtMillis(), consumer.pending());
-            StreamConsumer.Owned owned = consumer.ownedIds();
-            while (owned.next()) {
-                out.streamOwned(owned.millis(), owned.sequence());
+            StreamIds owned = consumer.owned();
+            for (long at = owned.first(); at >= 0; at = owned.next(at)) {
+                out.streamOwned(owned.millis(at), owned.sequence(at));
             }
         }
         out.streamNackedCount(group.released());

@@ -1,5 +1,6 @@
 package dev.vedette.store.type.stream;
 
+import dev.vedette.commands.Args;
 import dev.vedette.keyspace.Value;
 import dev.vedette.keyspace.ValueDigest;
 import dev.vedette.keyspace.ValueFeature;
@@ -124,7 +125,7 @@ public final class StreamValue extends Value {
     @Override
     public void compact() {
         int last = blockCount - 1;
-        if (last >= 0 && isWorthCopying(blockLength(last), blockArray(last).length)) {
+        if (last >= 0 && isWorthCopying(block(last).bytes(), block(last).pack.length)) {
             trim(last);
         }
     }
@@ -222,26 +223,6 @@ public final class StreamValue extends Value {
         return blocks[head + number];
     }
 
-    /** Returns the millisecond part of a block's ID. */
-    public long blockMillis(int number) {
-        return block(number).millis;
-    }
-
-    /** Returns the sequence part of a block's ID. */
-    public long blockSequence(int number) {
-        return block(number).sequence;
-    }
-
-    /** Returns the read-only array whose first {@link #blockLength} bytes are the block's listpack. */
-    public byte[] blockArray(int number) {
-        return block(number).pack;
-    }
-
-    /** See {@link #blockArray}. */
-    public int blockLength(int number) {
-        return block(number).bytes();
-    }
-
     /** Returns the index of the last block whose ID is at most {@code id}, or -1. */
     int blockOf(StreamId id) {
         int low = 0;
@@ -300,7 +281,7 @@ public final class StreamValue extends Value {
      * @param nodeMaxBytes the value of stream-node-max-bytes
      * @param nodeMaxEntries the value of stream-node-max-entries
      */
-    public void add(StreamId id, StreamWords words, int first, int fields, long nodeMaxBytes, long nodeMaxEntries) {
+    public void add(StreamId id, Args words, int first, int fields, long nodeMaxBytes, long nodeMaxEntries) {
         long bytes = 0;
         for (int i = 0; i < 2 * fields; i++) {
             bytes += words.length(first + i);

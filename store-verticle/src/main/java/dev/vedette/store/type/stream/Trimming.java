@@ -47,17 +47,10 @@ final class Trimming {
         this.call = call;
     }
 
-    /** Parses XADD's options. Replies with an error and returns null if they are invalid. */
-    static @Nullable Trimming ofXadd(Call call) {
+    /** Parses the options of XADD or XTRIM. Replies with an error and returns null if they are invalid. */
+    static @Nullable Trimming of(Call call, boolean xadd) {
         Trimming trimming = new Trimming(call);
-        trimming.parse(true);
-        return call.failed() ? null : trimming;
-    }
-
-    /** Parses XTRIM's options. Replies with an error and returns null if they are invalid. */
-    static @Nullable Trimming ofXtrim(Call call) {
-        Trimming trimming = new Trimming(call);
-        trimming.parse(false);
+        trimming.parse(xadd);
         return call.failed() ? null : trimming;
     }
 

@@ -139,8 +139,7 @@ final class LongestCommonSubsequence {
             }
         });
         out.closeArray(mark, count[0]);
-        out.bulk("len");
-        out.integer(length());
+        out.field("len", length());
     }
 
     private static void replyRange(Replies out, int first, int last) {

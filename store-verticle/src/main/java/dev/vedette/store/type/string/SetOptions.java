@@ -141,7 +141,13 @@ final class SetOptions {
 
     /** Returns the index of SET's comparison, whose operand follows it, or 0. */
     static int comparisonArg(Args args) {
-        return last(args, COMPARISON);
+        int found = 0;
+        for (int i = 3; i < args.count(); i++) {
+            int option = option(args, i);
+            found = option == COMPARISON ? i : found;
+            i += hasOperand(option) ? 1 : 0;
+        }
+        return found;
     }
 
     /** Returns true if SET has the GET option, and so reads the old value. */
@@ -153,15 +159,5 @@ final class SetOptions {
             }
         }
         return false;
-    }
-
-    private static int last(Args args, int wanted) {
-        int found = 0;
-        for (int i = 3; i < args.count(); i++) {
-            int option = option(args, i);
-            found = option == wanted ? i : found;
-            i += hasOperand(option) ? 1 : 0;
-        }
-        return found;
     }
 }

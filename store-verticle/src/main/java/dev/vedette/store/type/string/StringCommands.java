@@ -43,7 +43,6 @@ final class StringCommands {
     private static final byte[] PXAT = ByteText.bytes("PXAT");
     private static final byte[] KEEPTTL = ByteText.bytes("KEEPTTL");
     static final byte[] DEL = ByteText.bytes("DEL");
-    private static final byte[] UNLINK = ByteText.bytes("UNLINK");
     private static final byte[] PERSIST = ByteText.bytes("PERSIST");
     private static final byte[] PEXPIREAT = ByteText.bytes("PEXPIREAT");
     private static final byte[] EMPTY = new byte[0];
@@ -375,9 +374,7 @@ final class StringCommands {
 
     /** Propagates an unconditional SET, with PXAT unless {@code expireAt} is -1, or else with an optional KEEPTTL. */
     static void propagateSet(Call call, int keyArg, byte[] value, long expireAt, boolean keepsTtl) {
-        call.propagation().begin(expireAt != -1 ? 5 : keepsTtl ? 4 : 3);
-        call.propagation().arg(SET);
-        call.propagation().copyArg(keyArg);
+        call.propagation().begin(expireAt != -1 ? 5 : keepsTtl ? 4 : 3, SET, keyArg);
         call.propagation().arg(value);
         if (expireAt != -1) {
             call.propagation().arg(PXAT);
@@ -388,9 +385,7 @@ final class StringCommands {
     }
 
     private static void propagateSetUntil(Call call, int valueArg, long expireAt) {
-        call.propagation().begin(5);
-        call.propagation().arg(SET);
-        call.propagation().copyArg(1);
+        call.propagation().begin(5, SET, 1);
         call.propagation().copyArg(valueArg);
         call.propagation().arg(PXAT);
         call.propagation().integer(expireAt);
@@ -428,9 +423,7 @@ final class StringCommands {
             return;
         }
         store(call, 1, 2, -1);
-        call.propagation().begin(3);
-        call.propagation().arg(SET);
-        call.propagation().copyArg(1);
+        call.propagation().begin(3, SET, 1);
         call.propagation().copyArg(2);
     }
 
@@ -543,16 +536,12 @@ final class StringCommands {
         } else if (SetOptions.hasTime(options)) {
             call.setExpireAt(1, expireAt);
             call.modified(1, NotifyClass.GENERIC, "expire");
-            call.propagation().begin(3);
-            call.propagation().arg(PEXPIREAT);
-            call.propagation().copyArg(1);
+            call.propagation().begin(3, PEXPIREAT, 1);
             call.propagation().integer(expireAt);
         } else if (SetOptions.has(options, SetOptions.PERSIST) && Entries.expireAt(entry) >= 0) {
             call.setExpireAt(1, -1);
             call.modified(1, NotifyClass.GENERIC, "persist");
-            call.propagation().begin(2);
-            call.propagation().arg(PERSIST);
-            call.propagation().copyArg(1);
+            call.propagation().begin(2, PERSIST, 1);
         }
     }
 
@@ -566,9 +555,7 @@ final class StringCommands {
     static void remove(Call call, boolean lazily) {
         call.remove(1);
         call.modified(1, NotifyClass.GENERIC, "del");
-        call.propagation().begin(2);
-        call.propagation().arg(lazily ? UNLINK : DEL);
-        call.propagation().copyArg(1);
+        call.propagation().deletion(lazily);
     }
 
     // ------------------------------------------------------------------ changing a string in place

@@ -44,7 +44,7 @@ class GeoShapeTest {
         double meters = Math.pow(10, random.nextDouble() * 6);
         GeoShape shape = random.nextBoolean()
                 ? new GeoShape.Circle(longitude, latitude, meters)
-                : new GeoShape.Box(longitude, latitude, meters, Math.pow(10, random.nextDouble() * 6));
+                : new GeoShape.Box(longitude, latitude, meters / 2, Math.pow(10, random.nextDouble() * 6) / 2);
         SortedSetValue set = SortedSetValue.forMember(4, 128, 64);
         Set<String> expected = new TreeSet<>();
         for (int i = 0; i < 500; i++) {

@@ -43,8 +43,9 @@ class StreamGroupTest {
                 delivered.put(id, at);
             }
             if (random.nextInt(50) == 0) {
-                for (StreamConsumer.Owned owned = consumer.ownedIds(); owned.next(); ) {
-                    delivered.remove(new StreamId(owned.millis(), owned.sequence()));
+                StreamIds owned = consumer.owned();
+                for (long next = owned.first(); next >= 0; next = owned.next(next)) {
+                    delivered.remove(new StreamId(owned.millis(next), owned.sequence(next)));
                 }
                 group.deleteConsumer(consumer);
             }

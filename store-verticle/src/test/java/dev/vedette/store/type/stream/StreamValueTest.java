@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.commands.Args;
+import dev.vedette.syntax.ByteText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,23 +25,6 @@ class StreamValueTest {
 
     private static final int STEPS = 4000;
 
-    private record Words(List<String> words) implements StreamWords {
-        @Override
-        public byte[] array(int i) {
-            return bytes(words.get(i));
-        }
-
-        @Override
-        public int offset(int i) {
-            return 0;
-        }
-
-        @Override
-        public int length(int i) {
-            return words.get(i).length();
-        }
-    }
-
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -49,7 +34,7 @@ class StreamValueTest {
     }
 
     private static void add(StreamValue stream, StreamId id, List<String> words, long nodeMaxEntries) {
-        stream.add(id, new Words(words), 0, words.size() / 2, 4096, nodeMaxEntries);
+        stream.add(id, Args.of(ByteText.bytes(words)), 0, words.size() / 2, 4096, nodeMaxEntries);
     }
 
     private static Map<StreamId, List<String>> entries(StreamValue stream, StreamId from, StreamId to, boolean back) {
