@@ -168,13 +168,7 @@ public final class StoreServer {
         dataset = new Dataset(keyspace, changes, clients, instance, stats);
         dataset.persistence.saved(0, clock.startMillis());
         memory = new MemoryState(instance, dataset, clients.registry, stats);
-        config.onChange(
-                changed -> {
-                    memory.clients.limitChanged();
-                    return null;
-                },
-                "maxmemory",
-                "maxmemory-clients");
+        config.afterChange(memory.clients::limitChanged, "maxmemory", "maxmemory-clients");
         ReplicationState replication = dataset.replication;
         MissingFeatures.watch(config, log);
 
@@ -182,12 +176,7 @@ public final class StoreServer {
         Scripting scripts = new Scripting(instance, dataset, stats, commands);
         scripting = scripts;
         Eviction eviction = new Eviction(instance, dataset, clients, memory.usage, stats, latency);
-        config.onChange(
-                changed -> {
-                    eviction.limitChanged();
-                    return null;
-                },
-                "maxmemory");
+        config.afterChange(eviction::limitChanged, "maxmemory");
         localExpiry = new ReplicaLocalExpiry(keyspace);
         dispatcher = new Dispatcher(
                 instance,

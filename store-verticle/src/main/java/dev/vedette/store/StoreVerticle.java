@@ -101,8 +101,8 @@ public final class StoreVerticle extends VerticleBase {
         for (String notice : InstalledExtensions.notices(config)) {
             log.log(Level.INFO, notice + ".");
         }
-        for (MissingFeatures.Finding finding : MissingFeatures.in(config)) {
-            log.log(Level.WARNING, finding.text() + ".");
+        for (String finding : MissingFeatures.in(config)) {
+            log.log(Level.WARNING, finding + ".");
         }
         StoreServer made;
         CurrentEncryption encrypting;

@@ -76,14 +76,7 @@ public final class ServerNode {
     public static ServerNode of(Vertx vertx, ServerConfig config, NodeLog log, IntConsumer end) {
         ServerNode node = new ServerNode(vertx, config, log, end);
         node.store = node.makeStore();
-        config.onChange(
-                changed -> {
-                    log.configure(changed::getString);
-                    return null;
-                },
-                "loglevel",
-                "log-format",
-                "log-timestamp-format");
+        config.afterChange(() -> log.configure(config::getString), "loglevel", "log-format", "log-timestamp-format");
         config.onChange(
                 changed -> node.adjustOomScore() ? null : "Failed to set current oom_score_adj. Check server logs.",
                 "oom-score-adj",

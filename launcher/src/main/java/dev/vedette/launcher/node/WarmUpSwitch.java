@@ -23,12 +23,7 @@ public final class WarmUpSwitch {
     public static void install(ServerConfig config, ServerNode node, System.Logger log) {
         WarmUpSwitch warmUp = new WarmUpSwitch(node::warmUp, log);
         warmUp.apply(config);
-        config.onChange(
-                changed -> {
-                    warmUp.apply(changed);
-                    return null;
-                },
-                "warm-up");
+        config.afterChange(() -> warmUp.apply(config), "warm-up");
     }
 
     private void apply(ServerConfig config) {

@@ -62,9 +62,7 @@ record ParsedDirectives(ServerConfig config) implements ServerDirectives {
 
     @Override
     public List<String> missingFeatures() {
-        return MissingFeatures.in(config).stream()
-                .map(MissingFeatures.Finding::text)
-                .toList();
+        return MissingFeatures.in(config);
     }
 
     @Override

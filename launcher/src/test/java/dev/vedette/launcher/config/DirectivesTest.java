@@ -97,7 +97,7 @@ class DirectivesTest {
 
     private boolean isNamedAtTheStart(Line line) throws FatalConfigException {
         return MissingFeatures.in(ServerConfig.of(folder, line.text())).stream()
-                .anyMatch(finding -> finding.text().startsWith(line.name() + " is "));
+                .anyMatch(finding -> finding.startsWith(line.name() + " is "));
     }
 
     @Test

@@ -122,9 +122,8 @@ abstract sealed class Request implements ModuleCall permits Call {
      * @return the deadline in Unix milliseconds, or {@link Long#MAX_VALUE} for a timeout of 0 (wait forever)
      */
     public long deadlineArg(int arg) {
-        double seconds = Doubles.parse(args.array(arg), args.offset(arg), args.length(arg));
+        double seconds = doubleArg(arg, "ERR timeout is not a float or out of range");
         if (Double.isNaN(seconds)) {
-            fail("ERR timeout is not a float or out of range");
             return 0;
         }
         double millis = Math.ceil(seconds * 1000);

@@ -41,18 +41,10 @@ public final class ConfigRewriter {
      *
      * @param accounts the current ACL as {@code user} lines without the leading keyword; ignored if {@code aclfile} is
      *     set
+     * @param forcing whether to also write directives that have their default value
      * @throws IOException if the rewrite fails; {@link ConfigurationFile#reason} gives the text for the error reply
      */
-    public static void rewrite(ServerConfig config, List<String> accounts) throws IOException {
-        write(config, accounts, false);
-    }
-
-    /** Like {@link #rewrite}, but also writes directives that have their default value. */
-    public static void rewriteAll(ServerConfig config, List<String> accounts) throws IOException {
-        write(config, accounts, true);
-    }
-
-    private static void write(ServerConfig config, List<String> accounts, boolean forcing) throws IOException {
+    public static void rewrite(ServerConfig config, List<String> accounts, boolean forcing) throws IOException {
         Path path = config.file();
         if (path == null) {
             throw new IllegalStateException("The server is running without a config file");
@@ -63,11 +55,7 @@ public final class ConfigRewriter {
     }
 
     /** Returns the rewritten content for a configuration file that contains {@code oldText}. */
-    static String rewritten(String oldText, ServerConfig config, List<String> accounts) throws UnreadableTextException {
-        return rewritten(oldText, config, accounts, false);
-    }
-
-    private static String rewritten(String oldText, ServerConfig config, List<String> accounts, boolean forcing)
+    static String rewritten(String oldText, ServerConfig config, List<String> accounts, boolean forcing)
             throws UnreadableTextException {
         ConfigRewriter rewriter = new ConfigRewriter(oldText, forcing);
         ServerConfig restarted = rewriter.editor.has("include") ? readAgain(config) : null;

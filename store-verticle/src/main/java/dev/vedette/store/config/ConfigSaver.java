@@ -81,11 +81,7 @@ public final class ConfigSaver {
             return null;
         }
         try {
-            if (request.withDefaults) {
-                ConfigRewriter.rewriteAll(request.config, request.accounts);
-            } else {
-                ConfigRewriter.rewrite(request.config, request.accounts);
-            }
+            ConfigRewriter.rewrite(request.config, request.accounts, request.withDefaults);
             saved = request.number;
             return null;
         } catch (IOException e) {

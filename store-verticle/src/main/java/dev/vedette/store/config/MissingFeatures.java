@@ -8,15 +8,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /** Detects settings that request unsupported features, so that the operator does not rely on them unknowingly. */
 @ApiStatus.Internal
 public final class MissingFeatures {
-
-    /** One unsupported setting, described with its remedy. */
-    public record Finding(String text) {}
 
     private static final String NO_AFFINITY =
             "CPU affinity is not supported: start the server with taskset, or set CPUAffinity= in its systemd unit";
@@ -61,62 +58,50 @@ public final class MissingFeatures {
         return texts;
     }
 
-    /** Returns the unsupported settings in the configuration. */
-    public static List<Finding> in(ServerConfig config) {
-        List<Finding> findings = new ArrayList<>();
-        WARNINGS.forEach((name, instead) -> check(config, name, instead, findings));
+    /** Describes each unsupported setting in the configuration, with its remedy. */
+    public static List<String> in(ServerConfig config) {
+        List<String> findings = new ArrayList<>();
+        WARNINGS.keySet().forEach(name -> warnIfSet(config, name, findings::add));
         for (ConfigLine line : config.moduleLines()) {
             if (!line.words().getFirst().equals("loadmodule")) {
                 continue; // a setting of a module
             }
             String path = line.words().get(1);
             if (!InstalledExtensions.replace(path)) {
-                findings.add(new Finding("Module " + path + " was not loaded because Vedette cannot load modules. Its"
-                        + " commands are unavailable; its keys are kept, saved and replicated unchanged"));
+                findings.add("Module " + path + " was not loaded because Vedette cannot load modules. Its"
+                        + " commands are unavailable; its keys are kept, saved and replicated unchanged");
             } else if (line.words().size() > 2) {
-                findings.add(new Finding("The arguments of module " + path
-                        + " are ignored. Use its directives instead: see" + " docs/reference/configuration.md"));
+                findings.add("The arguments of module " + path + " are ignored. Use its directives instead: see"
+                        + " docs/reference/configuration.md");
             }
         }
         for (String name : List.of("shutdown-on-sigterm", "shutdown-on-sigint")) {
             if (config.getString(name).contains("failover")) {
-                findings.add(new Finding(name + " includes failover, which is not supported:"
-                        + " run SENTINEL FAILOVER or CLUSTER FAILOVER before stopping a master"));
+                findings.add(name + " includes failover, which is not supported:"
+                        + " run SENTINEL FAILOVER or CLUSTER FAILOVER before stopping a master");
             }
         }
         Path directory = config.getPath("appenddirname");
         if (!config.getBool("appendonly") && hasFiles(directory)) {
-            findings.add(new Finding("The append-only file in " + directory
-                    + " was not loaded because appendonly is no. To load it, start with appendonly yes"));
+            findings.add("The append-only file in " + directory
+                    + " was not loaded because appendonly is no. To load it, start with appendonly yes");
         }
         return findings;
     }
 
-    private static void check(ServerConfig config, String name, String instead, List<Finding> findings) {
-        String text = describeIfSet(config, name, instead);
-        if (text != null) {
-            findings.add(new Finding(text));
-        }
-    }
-
-    private static @Nullable String describeIfSet(ServerConfig config, String name, String instead) {
+    private static void warnIfSet(ServerConfig config, String name, Consumer<String> warn) {
         String value = config.show(name);
-        return value == null || value.equals(config.defaultOf(name))
-                ? null
-                : name + " is " + value + ", but " + instead;
+        if (value != null && !value.equals(config.defaultOf(name))) {
+            warn.accept(name + " is " + value + ", but " + WARNINGS.get(name));
+        }
     }
 
     /** Makes CONFIG SET log a warning for each unsupported setting. */
     public static void watch(ServerConfig config, System.Logger log) {
-        WARNINGS.forEach((name, instead) -> config.onChange(
-                changed -> {
-                    String text = describeIfSet(changed, name, instead);
-                    if (text != null) {
-                        log.log(System.Logger.Level.WARNING, text + ".");
-                    }
-                    return null;
-                },
-                name));
+        for (String name : WARNINGS.keySet()) {
+            config.afterChange(
+                    () -> warnIfSet(config, name, text -> log.log(System.Logger.Level.WARNING, text + ".")), name);
+        }
     }
 
     private static boolean hasFiles(Path directory) {

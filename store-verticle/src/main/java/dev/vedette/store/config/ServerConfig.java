@@ -205,11 +205,7 @@ public final class ServerConfig {
 
     /** Returns the {@code bind} addresses as written, including the {@code -} prefix of optional ones. */
     public List<String> bindAddresses() {
-        List<String> addresses = new ArrayList<>();
-        for (Object address : (List<?>) value("bind")) {
-            addresses.add((String) address);
-        }
-        return addresses;
+        return list("bind", String.class);
     }
 
     /** Returns the AUTH command for the other nodes of a cluster, or an empty list if this server has no password. */
@@ -234,20 +230,12 @@ public final class ServerConfig {
      * does not fork.
      */
     public List<Integer> oomScores() {
-        List<Integer> scores = new ArrayList<>();
-        for (Object score : (List<?>) value("oom-score-adj-values")) {
-            scores.add((Integer) score);
-        }
-        return scores;
+        return list("oom-score-adj-values", Integer.class);
     }
 
     /** Returns {@code latency-tracking-info-percentiles}. */
     public List<Double> latencyPercentiles() {
-        List<Double> percentiles = new ArrayList<>();
-        for (Object percentile : (List<?>) value("latency-tracking-info-percentiles")) {
-            percentiles.add((Double) percentile);
-        }
-        return percentiles;
+        return list("latency-tracking-info-percentiles", Double.class);
     }
 
     /** Returns whether the configuration, the command line or CONFIG SET has set the directive, even to its default value. */
@@ -353,6 +341,17 @@ public final class ServerConfig {
         for (String name : names) {
             listeners.computeIfAbsent(directive(name), d -> new ArrayList<>()).add(listener);
         }
+    }
+
+    /** Like {@link #onChange}, for an action that cannot refuse the change. */
+    @ApiStatus.Internal
+    public void afterChange(Runnable action, String... names) {
+        onChange(
+                _ -> {
+                    action.run();
+                    return null;
+                },
+                names);
     }
 
     /**
@@ -554,6 +553,14 @@ public final class ServerConfig {
 
     private Object value(String name) {
         return valueOf(directive(name));
+    }
+
+    private <T> List<T> list(String name, Class<T> type) {
+        List<T> items = new ArrayList<>();
+        for (Object item : (List<?>) value(name)) {
+            items.add(type.cast(item));
+        }
+        return items;
     }
 
     private static Directive directive(String name) {

@@ -83,7 +83,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        output.takePath(new DirectPath(socket, ctx, clients.writeBuffers()));
+        output.takePath(new DirectPath(socket, ctx, clients.writeBuffers));
     }
 
     @Override
@@ -179,14 +179,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
      */
     void beforeWrite(long bytes) {
         clients.stats.increment(Counter.TOTAL_WRITES_PROCESSED);
-        boolean toLoop = clients.ioThreads().wrote(activity, bytes);
+        boolean toLoop = clients.ioThreads.wrote(activity, bytes);
         if (!(output.path() instanceof DirectPath home)) {
             clients.stats.increment(Counter.IO_THREADED_WRITES);
-            if (!clients.ioThreads().wantsSockets()) {
+            if (!clients.ioThreads.wantsSockets()) {
                 recall();
             }
         } else if (toLoop && !pinned && canMove() && pendingOutputBytes() == 0) {
-            clients.ioThreads().lend(this, home);
+            clients.ioThreads.lend(this, home);
         }
     }
 
@@ -261,7 +261,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
             return;
         }
         if (session.isBlocked()) {
-            clients.dispatcher().closeAfterReply(session); // otherwise it could pop an element and lose it
+            clients.dispatcher.closeAfterReply(session); // otherwise it could pop an element and lose it
         } else {
             closeAfterFlush();
         }
@@ -335,7 +335,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Ses
             clients.log(Level.DEBUG, "Reading from client: " + cause.getMessage());
         } else {
             try {
-                clients.bug("Bug in the connection of client id=" + session.id() + " addr=" + remote, cause);
+                clients.instance.log.log(
+                        Level.ERROR, "Bug in the connection of client id=" + session.id() + " addr=" + remote, cause);
             } finally {
                 if (cause instanceof OutOfMemoryError full) {
                     clients.memory.reportOutOfMemory(full);

@@ -79,7 +79,7 @@ final class ClientInput {
 
         @Override
         public boolean isUnauthenticated() {
-            return !client.isAuthenticated() && clients.users().loginRequired();
+            return !client.isAuthenticated() && clients.users.loginRequired();
         }
     }
 
@@ -192,7 +192,7 @@ final class ClientInput {
             client.replies().borrow(clients.borrowReplyArray());
         }
         Lookahead ahead = clients.borrowLookahead();
-        clients.dispatcher().runner().beginRun();
+        clients.dispatcher.runner().beginRun();
         try {
             while (!ended && !client.isClosing() && !client.isBlocked() && !output.isBackedUp() && step(ahead, read)) {
                 if (client.replies().length() > GATHERED_BYTES
@@ -203,7 +203,7 @@ final class ClientInput {
         } finally {
             running = false;
             batch = NONE;
-            clients.dispatcher().runner().endRun();
+            clients.dispatcher.runner().endRun();
             ahead.clear(read == null ? clients.scratch(0) : bytes);
             clients.giveBack(ahead);
             // Write now: the transport may read from many other connections before it calls channelReadComplete for
@@ -235,20 +235,14 @@ final class ClientInput {
         batchAt = ahead.end();
         Command command = ahead.command(clients.commands);
         boolean done = !connection.waitsForSocket(command)
-                && clients.dispatcher()
-                        .dispatch(
-                                client,
-                                command,
-                                ahead.args(),
-                                ahead.isCanonical() ? batch : null,
-                                start,
-                                batchAt - start);
+                && clients.dispatcher.dispatch(
+                        client, command, ahead.args(), ahead.isCanonical() ? batch : null, start, batchAt - start);
         connection.commandEnded();
         if (!done) {
             pause(start, ahead);
             if (movingToTask) {
                 movingToTask = false;
-                clients.dispatcher().scripts().whenReady(this::resume);
+                clients.dispatcher.scripts().whenReady(this::resume);
             }
         }
         return done;
@@ -351,7 +345,7 @@ final class ClientInput {
     }
 
     boolean moveToTask() {
-        movingToTask = !inTask || !clients.dispatcher().scripts().isReady();
+        movingToTask = !inTask || !clients.dispatcher.scripts().isReady();
         return movingToTask;
     }
 

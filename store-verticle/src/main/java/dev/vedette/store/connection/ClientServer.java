@@ -81,14 +81,14 @@ public final class ClientServer {
                 vertx,
                 instance.config,
                 instance.log,
-                address -> open(vertx, address, socket -> all.accept(socket, false, null)),
+                address -> open(address, socket -> all.accept(socket, false, null)),
                 left);
         this.encrypted = new ListeningPort(
                 "tls-port",
                 vertx,
                 instance.config,
                 instance.log,
-                address -> open(vertx, address, socket -> all.accept(socket, false, encryption.required())),
+                address -> open(address, socket -> all.accept(socket, false, encryption.required())),
                 left);
     }
 
@@ -96,7 +96,7 @@ public final class ClientServer {
     public Future<Void> listen() {
         instance.config.onChange(changed -> move(plain), "port", "bind");
         instance.config.onChange(changed -> move(encrypted), "tls-port", "bind");
-        clients.ioThreads().begin();
+        clients.ioThreads.begin();
         return plain.listen()
                 .compose(bound -> encrypted.listen())
                 .compose(bound -> listenUnix())
@@ -115,7 +115,7 @@ public final class ClientServer {
         return refusal;
     }
 
-    private Future<NetServer> open(Vertx vertx, SocketAddress address, Handler<NetSocket> accept) {
+    private Future<NetServer> open(SocketAddress address, Handler<NetSocket> accept) {
         NetServerOptions options = new NetServerOptions()
                 .setReuseAddress(true)
                 .setTcpNoDelay(true)
@@ -142,7 +142,7 @@ public final class ClientServer {
         } catch (IOException e) {
             return Future.failedFuture(new IOException("Failed opening Unix socket: " + e, e));
         }
-        return open(vertx, SocketAddress.domainSocketAddress(name.text()), socket -> clients.accept(socket, true, null))
+        return open(SocketAddress.domainSocketAddress(name.text()), socket -> clients.accept(socket, true, null))
                 .map(listening -> {
                     unix.add(listening);
                     settle(name);
@@ -161,10 +161,6 @@ public final class ClientServer {
         }
     }
 
-    private static Future<Void> stop(NetServer listening) {
-        return listening.shutdown(0, TimeUnit.SECONDS);
-    }
-
     /** Runs periodic client maintenance. Call once per second. */
     public void everySecond() {
         clients.everySecond();
@@ -179,7 +175,7 @@ public final class ClientServer {
         closing.add(plain.close());
         closing.add(encrypted.close());
         if (!unix.isEmpty()) {
-            unix.forEach(listening -> closing.add(stop(listening)));
+            unix.forEach(listening -> closing.add(listening.shutdown(0, TimeUnit.SECONDS)));
             unix.clear();
             try {
                 Files.deleteIfExists(instance.config.getPath("unixsocket"));
@@ -192,12 +188,12 @@ public final class ClientServer {
 
     /** Returns whether any socket is on an I/O thread, where it may have unsent replies. */
     public boolean isUsingIoThreads() {
-        return clients.ioThreads().hasSockets();
+        return clients.ioThreads.hasSockets();
     }
 
     /** Stops the I/O threads. Call after {@link #hangUp}. */
     public Future<Void> stopIoThreads() {
-        return clients.ioThreads().stop();
+        return clients.ioThreads.stop();
     }
 
     /** Closes all remaining client connections. */
@@ -207,6 +203,6 @@ public final class ClientServer {
                 connection.closeNow();
             }
         }
-        clients.writeBuffers().close();
+        clients.writeBuffers.close();
     }
 }

@@ -56,11 +56,11 @@ final class Clients {
     final MemoryState memory;
     final ServerStats stats;
     final CommandTable<Command> commands;
-    private final Dispatcher dispatcher;
+    final Dispatcher dispatcher;
     private final Executor loop;
-    private final Users users;
-    private final IoThreads ioThreads;
-    private final WriteBuffers writeBuffers = new WriteBuffers();
+    final Users users;
+    final IoThreads ioThreads;
+    final WriteBuffers writeBuffers = new WriteBuffers();
     private byte @Nullable [] replyArray;
     private @Nullable Lookahead lookahead = new Lookahead();
     private byte[] scratch = new byte[SCRATCH_BYTES];
@@ -94,18 +94,6 @@ final class Clients {
         this.ioThreads = ioThreads;
     }
 
-    Users users() {
-        return users;
-    }
-
-    Dispatcher dispatcher() {
-        return dispatcher;
-    }
-
-    IoThreads ioThreads() {
-        return ioThreads;
-    }
-
     /** Returns whether the command hands its client's socket over to the replication verticle. */
     boolean handsOver(Command command) {
         return command.has(CommandFlag.NO_MULTI)
@@ -124,10 +112,6 @@ final class Clients {
         if (borrowedReplyArray.length == REPLY_BYTES) {
             replyArray = borrowedReplyArray;
         }
-    }
-
-    WriteBuffers writeBuffers() {
-        return writeBuffers;
     }
 
     /** Lends out the lookahead that all connections share. The caller must give it back. */
@@ -155,10 +139,6 @@ final class Clients {
 
     void log(Level level, String text) {
         instance.log.log(level, text);
-    }
-
-    void bug(String text, Throwable cause) {
-        instance.log.log(Level.ERROR, text, cause);
     }
 
     // ------------------------------------------------------------------ connecting and disconnecting

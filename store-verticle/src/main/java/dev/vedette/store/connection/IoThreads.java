@@ -70,12 +70,7 @@ final class IoThreads {
         enabled = policy.loops() > 0;
         if (enabled) {
             policy.configure(instance.config);
-            instance.config.onChange(
-                    changed -> {
-                        policy.configure(changed);
-                        return null;
-                    },
-                    "events-per-io-thread");
+            instance.config.afterChange(() -> policy.configure(instance.config), "events-per-io-thread");
             context.owner().setPeriodic(IoPolicy.PERIOD_MILLIS, timer -> endPeriod());
         }
     }

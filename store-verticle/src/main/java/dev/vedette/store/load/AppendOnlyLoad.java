@@ -207,7 +207,7 @@ final class AppendOnlyLoad {
 
     private void replay(StoredFiles.Part part, long from, int firstDatabase, long bytesBefore, Runnable then) {
         FileFeed feed = new FileFeed(instance, dataset.keyspace, dispatcher, part.name(), from, staleKeysInBase);
-        feed.select(firstDatabase);
+        feed.session().select(firstDatabase);
         new FileReplay(
                         instance,
                         dataset.persistence,
@@ -222,7 +222,7 @@ final class AppendOnlyLoad {
                                 end(new Outcome.Failed(failure));
                                 return;
                             }
-                            database = feed.database();
+                            database = feed.session().database();
                             skippedCommands |= feed.hasSkippedCommands();
                             then.run();
                         })

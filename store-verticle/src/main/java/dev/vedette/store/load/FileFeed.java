@@ -15,7 +15,7 @@ final class FileFeed extends CommandFeed {
     private final Instance instance;
     private final String fileName;
     private final boolean staleKeysInBase;
-    private @Nullable Session session;
+    private final Session session;
     private Runnable resumed = () -> {};
     private long position;
     private boolean errorExpected;
@@ -40,6 +40,8 @@ final class FileFeed extends CommandFeed {
         this.fileName = fileName;
         this.position = position;
         this.staleKeysInBase = staleKeysInBase;
+        session = new Session(-1, this, instance.clock.nowMillis());
+        session.becomeMaster();
     }
 
     /** Sets the listener that runs when the feed continues after {@link #isHeldUp}. */
@@ -79,32 +81,9 @@ final class FileFeed extends CommandFeed {
         return waitingBytes() > 0;
     }
 
-    public boolean isInTransaction() {
-        return session().inTransaction();
-    }
-
-    /** Discards an incomplete command or transaction. */
-    public void discard() {
-        forget();
-    }
-
-    public void select(int database) {
-        session().select(database);
-    }
-
-    public int database() {
-        return session().database();
-    }
-
     @Override
     public Session session() {
-        Session present = session;
-        if (present == null) {
-            present = new Session(-1, this, instance.clock.nowMillis());
-            present.becomeMaster();
-            session = present;
-        }
-        return present;
+        return session;
     }
 
     @Override

@@ -95,10 +95,7 @@ final class FileReplay {
             }
             give(END);
         } catch (IOException e) {
-            environment
-                    .loop()
-                    .execute(() -> fail("Unrecoverable error reading the append only file " + part.name() + ": "
-                            + FileErrors.describe(e)));
+            environment.loop().execute(() -> fail(readError(e)));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -163,15 +160,12 @@ final class FileReplay {
         try (FileChannel channel = FileChannel.open(part.file(), StandardOpenOption.READ)) {
             torn = TornWrite.startsAt(channel, feed.position());
         } catch (IOException unreadable) {
-            instance.log.log(
-                    WARNING,
-                    "Unrecoverable error reading the append only file " + part.name() + ": "
-                            + FileErrors.describe(unreadable));
+            instance.log.log(WARNING, readError(unreadable));
         }
         boolean cut = torn;
         environment.loop().execute(() -> {
             if (cut) {
-                feed.discard();
+                feed.forget();
                 cutShort();
             } else {
                 over = false;
@@ -190,12 +184,15 @@ final class FileReplay {
                 + part.file().getParent();
     }
 
+    private String readError(IOException cause) {
+        return "Unrecoverable error reading the append only file " + part.name() + ": " + FileErrors.describe(cause);
+    }
+
     private void fail(String text) {
         if (!over) {
             over = true;
             blocks.clear();
-            instance.log.log(WARNING, text);
-            done.accept(text);
+            done.accept(failure(text));
         }
     }
 
@@ -204,9 +201,9 @@ final class FileReplay {
             done.accept(null);
             return;
         }
-        if (feed.isInTransaction()) {
+        if (feed.session().inTransaction()) {
             instance.log.log(WARNING, "Revert incomplete MULTI/EXEC transaction in AOF file " + part.name());
-            feed.discard();
+            feed.forget();
         }
         cutShort();
     }

@@ -73,12 +73,7 @@ public final class ClusterMode {
             fields.putAll(state.details());
             return fields;
         });
-        instance.config.onChange(
-                changed -> {
-                    state.update();
-                    return null;
-                },
-                "cluster-require-full-coverage");
+        instance.config.afterChange(state::update, "cluster-require-full-coverage");
         instance.clock.after(CHECK_MILLIS, this::check);
     }
 

@@ -53,7 +53,7 @@ class ConfigRedisIT {
                 assertEquals(values(redis), values(ours), "seed " + seed);
             }
             // Redis must also read the output of CONFIG REWRITE.
-            ConfigRewriter.rewrite(ours, List.of());
+            ConfigRewriter.rewrite(ours, List.of(), false);
             Path rewritten = folder.resolve("rewritten.conf");
             Files.write(
                     rewritten,

@@ -16,8 +16,7 @@ class MissingFeaturesTest {
 
     private List<String> findings(String... lines) throws Exception {
         return MissingFeatures.in(ServerConfig.of(folder, lines)).stream()
-                .map(finding ->
-                        finding.text().split(" ", 4)[0] + " " + finding.text().split(" ", 4)[1])
+                .map(finding -> finding.split(" ", 4)[0] + " " + finding.split(" ", 4)[1])
                 .toList();
     }
 
@@ -41,7 +40,7 @@ class MissingFeaturesTest {
         Path files = Files.createDirectory(folder.resolve("appendonlydir"));
         assertEquals(List.of(), findings());
         Files.createFile(files.resolve("appendonly.aof.manifest"));
-        List<MissingFeatures.Finding> findings = MissingFeatures.in(ServerConfig.of(folder));
-        assertTrue(findings.getFirst().text().contains(files.toString()));
+        List<String> findings = MissingFeatures.in(ServerConfig.of(folder));
+        assertTrue(findings.getFirst().contains(files.toString()));
     }
 }

@@ -31,7 +31,7 @@ class BundledExtensionsTest {
     /** Returns the first two words of each warning. */
     private List<String> findings(String line) throws Exception {
         return MissingFeatures.in(ServerConfig.of(directory, line)).stream()
-                .map(finding -> finding.text().replaceFirst("(\\S+ \\S+).*", "$1"))
+                .map(finding -> finding.replaceFirst("(\\S+ \\S+).*", "$1"))
                 .toList();
     }
 

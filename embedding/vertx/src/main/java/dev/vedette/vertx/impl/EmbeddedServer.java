@@ -67,12 +67,7 @@ public final class EmbeddedServer extends EmbeddedNode {
         claimPort(port);
         NodeLogger log = new NodeLogger(loggers.apply("dev.vedette.server." + port), this::isKilled);
         log.setLevel(config.getString("loglevel"));
-        config.onChange(
-                changed -> {
-                    log.setLevel(changed.getString("loglevel"));
-                    return null;
-                },
-                "loglevel");
+        config.afterChange(() -> log.setLevel(config.getString("loglevel")), "loglevel");
         NodeAddresses node = new NodeAddresses(port + "#" + deploymentID());
         addresses = node;
         NodeFacts facts = new NodeFacts(

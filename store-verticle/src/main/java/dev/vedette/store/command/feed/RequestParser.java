@@ -370,9 +370,6 @@ public final class RequestParser {
             return false;
         }
         number = Decimals.isInteger(in, from, at - from) ? Decimals.parse(in, from, at - from) : NOT_A_NUMBER;
-        if (number == NOT_A_NUMBER) {
-            number = Long.MIN_VALUE;
-        }
         lineEnd = at + 2;
         return true;
     }

@@ -67,12 +67,7 @@ public final class Users implements AccessControl {
                     ? FatalConfigException.logged(invalid.text())
                     : lines.get(invalid.line()).refuse(invalid.text());
         }
-        config.onChange(
-                changed -> {
-                    acl.applyRequirepass();
-                    return null;
-                },
-                "requirepass");
+        config.afterChange(acl::applyRequirepass, "requirepass");
     }
 
     public Acl acl() {

@@ -102,17 +102,9 @@ public final class AppendOnlyFile implements ChangeStream.Recorder {
 
     /** Subscribes to CONFIG SET. */
     public void followSettings() {
-        config.onChange(
-                changed -> {
-                    setEnabled(changed.getBool("appendonly"));
-                    return null;
-                },
-                "appendonly");
-        config.onChange(
-                changed -> {
-                    appender.applySettings();
-                    return null;
-                },
+        config.afterChange(() -> setEnabled(config.getBool("appendonly")), "appendonly");
+        config.afterChange(
+                appender::applySettings,
                 "appendfsync",
                 "no-appendfsync-on-rewrite",
                 "aof-timestamp-enabled",

@@ -9,6 +9,7 @@ import dev.vedette.file.Fsync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /**
  * Writes an RDB to a temporary file, fsyncs it and renames it atomically, so that a crash leaves the old dump intact.
@@ -37,11 +38,7 @@ final class DumpFile implements SnapshotSink {
     }
 
     private Path directory() {
-        Path parent = file.getParent();
-        if (parent == null) {
-            throw new IllegalStateException("a dump needs an absolute path, not " + file);
-        }
-        return parent;
+        return Objects.requireNonNull(file.getParent(), "a dump needs an absolute path");
     }
 
     @Override

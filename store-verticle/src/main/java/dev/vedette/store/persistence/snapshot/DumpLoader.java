@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -115,12 +116,7 @@ public final class DumpLoader {
         this.environment = environment;
         this.functions = functions;
         this.keyDelayMicros = config.getInt("key-load-delay");
-        config.onChange(
-                changed -> {
-                    keyDelayMicros = changed.getInt("key-load-delay");
-                    return null;
-                },
-                "key-load-delay");
+        config.afterChange(() -> keyDelayMicros = config.getInt("key-load-delay"), "key-load-delay");
     }
 
     /** Makes clients get LOADING errors from now on, before the load itself starts. */
@@ -189,13 +185,11 @@ public final class DumpLoader {
      */
     public Load received(Path file, Runnable dropOldData, Consumer<Outcome> done) {
         EarlyLoad started = early;
-        early = null;
         if (started == null || !started.reads(file)) {
-            if (started != null) {
-                started.cancel();
-            }
+            dropAhead();
             started = new Replacement(file).start(null);
         }
+        early = null;
         started.attach(dropOldData, done);
         return started;
     }
@@ -508,15 +502,10 @@ public final class DumpLoader {
         }
 
         private @Nullable Outcome read() {
-            Path whole = file;
-            RdbSource source = live;
-            if (source == null) {
-                if (whole == null) {
-                    throw new IllegalStateException("nothing to read");
-                }
-                return reading.file(whole, this);
+            if (live == null) {
+                return reading.file(Objects.requireNonNull(file), this);
             }
-            return whole == null ? reading.stream(source, this) : reading.arriving(source, this);
+            return file == null ? reading.stream(live, this) : reading.arriving(live, this);
         }
 
         @Override

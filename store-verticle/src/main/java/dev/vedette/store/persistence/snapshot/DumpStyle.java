@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record DumpStyle(
         boolean compression,
         boolean checksum,
-        EntryWriter.Usage usage,
+        Usage usage,
         int lfuDecayMinutes,
         long nowMillis,
         long usedMemoryBytes,
@@ -38,6 +38,22 @@ record DumpStyle(
         boolean stamped,
         List<byte[]> functions,
         int keyDelayMicros) {
+
+    /** The eviction metadata to write for each key, which depends on maxmemory-policy. */
+    enum Usage {
+        NOTHING,
+        /** The idle time, for LRU policies. */
+        IDLE,
+        /** The access frequency, for LFU policies. */
+        FREQUENCY;
+
+        static Usage of(String maxMemoryPolicy) {
+            if (maxMemoryPolicy.endsWith("-lru")) {
+                return IDLE;
+            }
+            return maxMemoryPolicy.endsWith("-lfu") ? FREQUENCY : NOTHING;
+        }
+    }
 
     static DumpStyle now(
             ServerConfig config,
@@ -50,7 +66,7 @@ record DumpStyle(
         return new DumpStyle(
                 config.getBool("rdbcompression"),
                 config.getBool("rdbchecksum"),
-                EntryWriter.Usage.of(config.getString("maxmemory-policy")),
+                Usage.of(config.getString("maxmemory-policy")),
                 keyspace.lfuDecayMinutes(),
                 nowMillis,
                 environment.usedMemoryBytes().getAsLong(),
@@ -88,14 +104,6 @@ record DumpStyle(
 
     DataSetWriter dataSet(RdbSink sink) {
         return commands ? new DataSetCommands(this, sink) : new DataSetDump(this, sink);
-    }
-
-    RdbWriter writer(RdbSink sink) {
-        return new RdbWriter(sink, compression, checksum);
-    }
-
-    EntryWriter entries(RdbWriter out) {
-        return new EntryWriter(out, usage, lfuDecayMinutes, nowMillis);
     }
 
     /** Applies rdb-key-save-delay after the given number of keys. */

@@ -53,7 +53,7 @@ public final class EntryPayloads {
         RdbWriter counter = new RdbWriter((array, offset, length) -> {}, compression, false, 1024);
         counter.useVersion(RdbVersion.oldestFor(features(entry)));
         try {
-            EntryWriter.writeValue(counter, entry);
+            DataSetDump.writeValue(counter, entry);
         } catch (IOException impossible) {
             throw new AssertionError("the sink cannot fail", impossible);
         }
@@ -61,6 +61,6 @@ public final class EntryPayloads {
     }
 
     private byte[] write(Object entry, RdbVersion version) {
-        return DumpPayload.write(compression, version, out -> EntryWriter.writeValue(out, entry));
+        return DumpPayload.write(compression, version, out -> DataSetDump.writeValue(out, entry));
     }
 }

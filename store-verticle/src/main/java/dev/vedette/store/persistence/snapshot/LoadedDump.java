@@ -28,22 +28,6 @@ public record LoadedDump(
         long milliseconds) {
 
     /** An expired key that was not loaded. */
-    public static final class DroppedKey {
-        private final int database;
-        private final byte[] key;
-
-        DroppedKey(int database, byte[] key) {
-            this.database = database;
-            this.key = key;
-        }
-
-        public int database() {
-            return database;
-        }
-
-        /** Returns the key name, which must not be modified. */
-        public byte[] key() {
-            return key;
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // never compared or modified
+    public record DroppedKey(int database, byte[] key) {}
 }

@@ -84,7 +84,7 @@ public final class Saving {
     /** Saves synchronously, blocking the event loop. Returns whether it succeeded. */
     public boolean save() {
         state.bgsave.countRun();
-        DumpFile file = file("");
+        DumpFile file = file(config.getPath("dbfilename"), "", place);
         try {
             file.open();
             write(file, style(point.get()));
@@ -98,15 +98,10 @@ public final class Saving {
     }
 
     /** @param distinction a suffix that keeps concurrent temporary files apart */
-    private DumpFile file(String distinction) {
-        Path file = config.getPath("dbfilename");
-        String name = "temp-" + environment.pid() + distinction + ".rdb";
+    private DumpFile file(Path target, String distinction, DumpReplacement replacement) {
+        Path temporary = target.resolveSibling("temp-" + environment.pid() + distinction + ".rdb");
         return new DumpFile(
-                file,
-                file.resolveSibling(name),
-                place,
-                config.getBool("rdb-save-incremental-fsync"),
-                environment.log());
+                target, temporary, replacement, config.getBool("rdb-save-incremental-fsync"), environment.log());
     }
 
     private DumpStyle style(@Nullable ReplicationPoint at) {
@@ -162,13 +157,7 @@ public final class Saving {
 
     /** Saves the dataset to another file, independently of the dump. {@code done} receives null once it is fsynced, or else the error. */
     public void saveCopy(Path target, Consumer<@Nullable String> done) {
-        Path temporary = target.resolveSibling("temp-" + environment.pid() + "." + ++temporaryFiles + ".rdb");
-        DumpFile file = new DumpFile(
-                target,
-                temporary,
-                new DumpReplacement(),
-                config.getBool("rdb-save-incremental-fsync"),
-                environment.log());
+        DumpFile file = file(target, "." + ++temporaryFiles, new DumpReplacement());
         copying = Snapshot.of(keyspace, style(null), file, environment, _ -> {}, failure -> {
             copying = null;
             done.accept(failure == null ? null : reason(failure));
@@ -231,7 +220,7 @@ public final class Saving {
 
     private Snapshot begin(DumpStyle style, Ended ended) {
         long began = now();
-        DumpFile file = file("." + ++temporaryFiles);
+        DumpFile file = file(config.getPath("dbfilename"), "." + ++temporaryFiles, place);
         AtomicLong written = new AtomicLong();
         dirtyAtCut = state.dirty();
         lastTryMillis = began;

@@ -44,15 +44,7 @@ final class Snapshot implements SegmentVisitor, Runnable {
     /** Entries written per call. */
     private static final int SOME = 16;
 
-    private static final class Batch {
-        final int database;
-        final HeldEntries entries;
-
-        Batch(int database, HeldEntries entries) {
-            this.database = database;
-            this.entries = entries;
-        }
-    }
+    private record Batch(int database, HeldEntries entries) {}
 
     private final SnapshotEnvironment environment;
     private final DumpStyle style;
@@ -253,7 +245,7 @@ final class Snapshot implements SegmentVisitor, Runnable {
             sink.write(array, offset, length);
         });
         out.begin();
-        boolean[] sized = new boolean[0];
+        BitSet sized = new BitSet();
         int selected = -1;
         long written = 0;
         BackgroundPace pace = new BackgroundPace();
@@ -261,7 +253,10 @@ final class Snapshot implements SegmentVisitor, Runnable {
             if (batch.database != selected) {
                 selected = batch.database;
                 out.selectDb(selected);
-                sized = size(out, selected, sized);
+                if (!sized.get(selected)) {
+                    sized.set(selected);
+                    out.resizeDb(cut().size(selected), cut().ttlCount(selected));
+                }
             }
             HeldEntries.Reader held = batch.entries.reader();
             boolean more = true;
@@ -293,15 +288,6 @@ final class Snapshot implements SegmentVisitor, Runnable {
             }
         }
         return true;
-    }
-
-    private boolean[] size(DataSetWriter out, int database, boolean[] sized) throws IOException {
-        boolean[] known = database < sized.length ? sized : java.util.Arrays.copyOf(sized, database + 1);
-        if (!known[database]) {
-            known[database] = true;
-            out.resizeDb(cut().size(database), cut().ttlCount(database));
-        }
-        return known;
     }
 
     /** Blocks until the next batch is available. Returns null after the last one. */

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A temporary file that is deleted unless it is completed. Used by one thread. */
@@ -38,11 +39,7 @@ final class TemporaryFile {
     }
 
     private FileChannel opened() {
-        FileChannel opened = channel;
-        if (opened == null) {
-            throw new IllegalStateException("not opened");
-        }
-        return opened;
+        return Objects.requireNonNull(channel, "not opened");
     }
 
     void write(byte[] array, int offset, int length) throws IOException {

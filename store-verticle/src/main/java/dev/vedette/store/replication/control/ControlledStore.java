@@ -112,11 +112,8 @@ public final class ControlledStore implements Store {
         dataset.appendOnly.progress.onProgress(agent::diskAdvanced);
         dataset.control.attachAgent(() -> agent.info().fields(commits.areHeld() ? dataset.gate.heldClients() : 0));
         config.onChange(changed -> directive.changed(agent, dataset.control), "write-quorum");
-        config.onChange(
-                changed -> {
-                    replicaLimits = readReplicaLimits(config);
-                    return null;
-                },
+        config.afterChange(
+                () -> replicaLimits = readReplicaLimits(config),
                 "write-quorum-replica-timeout",
                 "write-quorum-slow-replica-lag");
         config.onChange(changed -> reconfigured(false), OwnEndpoint.DIRECTIVES.toArray(String[]::new));

@@ -77,10 +77,10 @@ public final class ReplicationSettings {
         OutputLimit limit = config.outputLimits().replica();
         return new ReplicationConfig(
                 announcedPort(config),
-                orNull(config, "replica-announce-ip"),
-                orNull(config, "bind-source-addr"),
-                orNull(config, "masteruser"),
-                orNull(config, "masterauth"),
+                config.getStringOrNull("replica-announce-ip"),
+                config.getStringOrNull("bind-source-addr"),
+                config.getStringOrNull("masteruser"),
+                config.getStringOrNull("masterauth"),
                 config.getLong("repl-backlog-size"),
                 backlogMaxBytes(
                         config.getLong("repl-backlog-size"),
@@ -129,9 +129,5 @@ public final class ReplicationSettings {
     static long backlogMaxBytes(long size, long max, long heapBytes) {
         long wanted = max != 0 ? max : size == DEFAULT_SIZE ? DEFAULT_MAX : size;
         return Math.max(size, Math.min(wanted, heapBytes / HEAP_SHARE));
-    }
-
-    private static @Nullable String orNull(ServerConfig config, String name) {
-        return config.getStringOrNull(name);
     }
 }

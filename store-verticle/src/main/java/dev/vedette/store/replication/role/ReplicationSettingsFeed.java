@@ -21,12 +21,7 @@ public final class ReplicationSettingsFeed {
         this.config = config;
         this.outbox = outbox;
         this.encryption = encryption;
-        config.onChange(
-                changed -> {
-                    send();
-                    return null;
-                },
-                ReplicationSettings.DIRECTIVES.toArray(String[]::new));
+        config.afterChange(this::send, ReplicationSettings.DIRECTIVES.toArray(String[]::new));
     }
 
     /** Sends the settings now, and again after {@link ReplicationSettings#STARTING_MILLIS}. */

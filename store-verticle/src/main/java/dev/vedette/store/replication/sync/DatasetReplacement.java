@@ -18,6 +18,7 @@ import dev.vedette.store.state.instance.Instance;
 import dev.vedette.store.state.stats.Counter;
 import dev.vedette.store.state.stats.ServerStats;
 import dev.vedette.wire.rdb.RdbSource;
+import io.vertx.core.Promise;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -32,18 +33,6 @@ import org.jspecify.annotations.Nullable;
  * Runs on the store's event loop.
  */
 public final class DatasetReplacement {
-
-    /** Receives the result of a load request. */
-    interface Answer {
-        /** The master's dataset is now being served, at the given replication position. */
-        void loaded(StreamIdentity at);
-
-        /**
-         * The load failed. The old dataset is intact, unless the failure came after validation, for example out of
-         * memory.
-         */
-        void failed(String reason);
-    }
 
     private static final String LOADING = "MASTER <-> REPLICA sync: Loading DB in memory";
 
@@ -116,14 +105,17 @@ public final class DatasetReplacement {
         }
     }
 
-    /** Loads the master's RDB and makes it the current dataset. */
-    void load(ToStore.LoadSnapshot request, Answer answer) {
+    /**
+     * Loads the master's RDB, makes it the current dataset, and completes {@code answer} with its replication position.
+     * A failure leaves the old dataset intact, unless it comes after validation, for example out of memory.
+     */
+    void load(ToStore.LoadSnapshot request, Promise<StreamIdentity> answer) {
         if (!dataset.replication.isReplicaIn(request.term())) {
             loader.dropAhead();
             if (request.path() != null) {
                 saving.received(Path.of(request.path())).discard();
             }
-            answer.failed("the role has changed");
+            answer.fail("the role has changed");
             return;
         }
         begin(request.term());
@@ -142,11 +134,9 @@ public final class DatasetReplacement {
         roles.loading(load::cancel);
     }
 
-    private DumpLoader.Load stream(RdbSource source, ToStore.LoadSnapshot request, Answer answer) {
+    private DumpLoader.Load stream(RdbSource source, ToStore.LoadSnapshot request, Promise<StreamIdentity> answer) {
         if (instance.config.getString("repl-diskless-load").startsWith("flush")) {
-            replaceCopy();
-            stopSaving();
-            appendOnly.suspend();
+            beginReplacing();
             flushOldData();
         }
         boolean sameHistory = request.replid().equals(dataset.replication.replid());
@@ -155,7 +145,8 @@ public final class DatasetReplacement {
         return loader.source(source, served ? Purpose.FULL_SYNC_ASIDE : Purpose.FULL_SYNC, done(request, null, answer));
     }
 
-    private Consumer<Outcome> done(ToStore.LoadSnapshot request, @Nullable ReceivedDump file, Answer answer) {
+    private Consumer<Outcome> done(
+            ToStore.LoadSnapshot request, @Nullable ReceivedDump file, Promise<StreamIdentity> answer) {
         return outcome -> scripts.afterwards(() -> ended(request, file, outcome, answer));
     }
 
@@ -164,18 +155,18 @@ public final class DatasetReplacement {
         if (!dataset.replication.isReplicaIn(term)) {
             return;
         }
-        replaceCopy();
-        stopSaving();
-        appendOnly.suspend();
+        beginReplacing();
         file.checked();
         flushOldData();
     }
 
-    private void replaceCopy() {
+    private void beginReplacing() {
         if (!copyReplaced) {
             copyReplaced = true;
             control.fullSyncBegins();
         }
+        stopSaving();
+        appendOnly.suspend();
     }
 
     private void flushOldData() {
@@ -201,12 +192,16 @@ public final class DatasetReplacement {
         }
     }
 
-    private void ended(ToStore.LoadSnapshot request, @Nullable ReceivedDump file, Outcome outcome, Answer answer) {
+    private void ended(
+            ToStore.LoadSnapshot request,
+            @Nullable ReceivedDump file,
+            Outcome outcome,
+            Promise<StreamIdentity> answer) {
         instance.clock.tick();
         roles.loading(() -> {});
         if (outcome instanceof Outcome.Loaded(LoadedDump dump)) {
             if (dataset.replication.isReplicaIn(request.term())) {
-                answer.loaded(activate(request, file, dump));
+                answer.complete(activate(request, file, dump));
                 return;
             }
             dump.keyspace().release();
@@ -214,7 +209,7 @@ public final class DatasetReplacement {
         if (file != null) {
             file.discard();
         }
-        answer.failed(
+        answer.fail(
                 switch (outcome) {
                     case Outcome.Failed(String reason) -> reason;
                     case Outcome.CutOff(String reason) -> reason;
@@ -225,9 +220,7 @@ public final class DatasetReplacement {
     }
 
     private StreamIdentity activate(ToStore.LoadSnapshot request, @Nullable ReceivedDump file, LoadedDump dump) {
-        replaceCopy();
-        stopSaving();
-        appendOnly.suspend();
+        beginReplacing();
         stats.add(
                 Counter.LAZY_FREED_OBJECTS, dataset.keyspace.size()); // Redis always frees a swapped-out dataset lazily
         loader.adopt(dump, dataset.keyspace);

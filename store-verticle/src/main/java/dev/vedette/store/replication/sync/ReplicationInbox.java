@@ -16,6 +16,7 @@ import dev.vedette.store.state.dataset.Dataset;
 import dev.vedette.store.state.instance.ServerClock;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.Message;
 
@@ -151,18 +152,10 @@ public final class ReplicationInbox {
         };
     }
 
-    private static DatasetReplacement.Answer answer(Message<ToStore> message) {
-        return new DatasetReplacement.Answer() {
-            @Override
-            public void loaded(StreamIdentity at) {
-                reply(message, at);
-            }
-
-            @Override
-            public void failed(String reason) {
-                message.fail(1, reason);
-            }
-        };
+    private static Promise<StreamIdentity> answer(Message<ToStore> message) {
+        Promise<StreamIdentity> loaded = Promise.promise();
+        loaded.future().onComplete(at -> reply(message, at), failure -> message.fail(1, failure.getMessage()));
+        return loaded;
     }
 
     private static void reply(Message<ToStore> message, Object answer) {

@@ -285,12 +285,7 @@ final class SlotExport {
     }
 
     private void importRequest(String step, Consumer<Reply> then) {
-        request(
-                then,
-                ByteText.bytes("CLUSTER"),
-                ByteText.bytes("IMPORTSLOTS"),
-                ByteText.bytes(task.migration.id()),
-                ByteText.bytes(step));
+        request(then, ByteText.bytes(List.of("CLUSTER", "IMPORTSLOTS", task.migration.id(), step)));
     }
 
     private void request(Consumer<Reply> then, byte[]... command) {

@@ -187,7 +187,7 @@ public final class ChangeStream {
         ensureUnit(length);
         System.arraycopy(resp, from, unit, unitLength, length);
         unitLength += length;
-        endCommand(database);
+        end(database);
     }
 
     /** Adds a command. */
@@ -197,9 +197,9 @@ public final class ChangeStream {
         }
         header('*', args.count());
         for (int i = 0; i < args.count(); i++) {
-            bulk(args.array(i), args.offset(i), args.length(i));
+            word(args.array(i), args.offset(i), args.length(i));
         }
-        endCommand(database);
+        end(database);
     }
 
     /** Adds a command. */
@@ -209,9 +209,9 @@ public final class ChangeStream {
         }
         header('*', words.length);
         for (byte[] word : words) {
-            bulk(word, 0, word.length);
+            word(word, 0, word.length);
         }
-        endCommand(database);
+        end(database);
     }
 
     /**
@@ -224,7 +224,12 @@ public final class ChangeStream {
 
     /** Appends an argument to the started command. */
     public void word(byte[] array, int from, int length) {
-        bulk(array, from, length);
+        header('$', length);
+        ensureUnit(length + 2);
+        System.arraycopy(array, from, unit, unitLength, length);
+        unitLength += length;
+        unit[unitLength++] = '\r';
+        unit[unitLength++] = '\n';
     }
 
     /** Appends an integer argument, in decimal, to the started command. */
@@ -238,34 +243,6 @@ public final class ChangeStream {
 
     /** Finishes the started command. */
     public void end(int database) {
-        endCommand(database);
-    }
-
-    private void header(char type, int number) {
-        ensureUnit(3 + Decimals.LENGTH_MAX);
-        unit[unitLength++] = (byte) type;
-        unitLength = Decimals.write(number, unit, unitLength);
-        unit[unitLength++] = '\r';
-        unit[unitLength++] = '\n';
-    }
-
-    private void bulk(byte[] array, int from, int length) {
-        header('$', length);
-        ensureUnit(length + 2);
-        System.arraycopy(array, from, unit, unitLength, length);
-        unitLength += length;
-        unit[unitLength++] = '\r';
-        unit[unitLength++] = '\n';
-    }
-
-    private void ensureUnit(int more) {
-        if (unit.length - unitLength < more) {
-            int wanted = Math.max(UNIT_BYTES_MIN, Math.addExact(unitLength, more));
-            unit = Arrays.copyOf(unit, (int) Math.max(wanted, Math.min(unit.length * 2L, Integer.MAX_VALUE - 16)));
-        }
-    }
-
-    private void endCommand(int database) {
         if (count == 0) {
             localUnit = replica;
             hasLocalWrites |= replica;
@@ -276,6 +253,21 @@ public final class ChangeStream {
         }
         ends[count] = unitLength;
         databases[count++] = database;
+    }
+
+    private void header(char type, int number) {
+        ensureUnit(3 + Decimals.LENGTH_MAX);
+        unit[unitLength++] = (byte) type;
+        unitLength = Decimals.write(number, unit, unitLength);
+        unit[unitLength++] = '\r';
+        unit[unitLength++] = '\n';
+    }
+
+    private void ensureUnit(int more) {
+        if (unit.length - unitLength < more) {
+            int wanted = Math.max(UNIT_BYTES_MIN, Math.addExact(unitLength, more));
+            unit = Arrays.copyOf(unit, (int) Math.max(wanted, Math.min(unit.length * 2L, Integer.MAX_VALUE - 16)));
+        }
     }
 
     /**

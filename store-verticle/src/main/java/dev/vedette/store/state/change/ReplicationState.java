@@ -74,9 +74,7 @@ public final class ReplicationState {
 
     /** Starts a new replication history and forgets the old IDs. */
     public void renew() {
-        replid = RandomId.next();
-        replid2 = StreamIdentity.NO_REPLID;
-        secondOffset = -1;
+        restore(RandomId.next(), StreamIdentity.NO_REPLID, -1);
     }
 
     /** Switches to a new replication ID at the offset, keeping the old one as {@link #replid2}. Used on promotion. */
@@ -104,9 +102,7 @@ public final class ReplicationState {
 
     /** Adopts a master's replication ID after a full sync. */
     public void adopt(String newReplid) {
-        replid = newReplid;
-        replid2 = StreamIdentity.NO_REPLID;
-        secondOffset = -1;
+        restore(newReplid, StreamIdentity.NO_REPLID, -1);
         emptied = false;
         replacedDataError = null;
         rejectedCommand = null;

@@ -139,11 +139,8 @@ public final class KeyWaits {
     }
 
     public Ready nextReady() {
-        Iterator<Map.Entry<WatchedKey, Boolean>> oldestFirst = ready.entrySet().iterator();
-        Map.Entry<WatchedKey, Boolean> oldest = oldestFirst.next();
-        Ready next = new Ready(oldest.getKey(), oldest.getValue());
-        oldestFirst.remove();
-        return next;
+        Map.Entry<WatchedKey, Boolean> oldest = ready.pollFirstEntry();
+        return new Ready(oldest.getKey(), oldest.getValue());
     }
 
     /**

@@ -9,7 +9,6 @@ import dev.vedette.store.state.session.TrackingMode;
 import dev.vedette.syntax.ByteText;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class Tracking {
     private final Instance instance;
     private final CommitRounds commits;
     /** Maps each key to the IDs of its readers. IDs avoid retaining disconnected sessions. */
-    private Map<ByteKey, Set<Long>> readers = new LinkedHashMap<>();
+    private LinkedHashMap<ByteKey, Set<Long>> readers = new LinkedHashMap<>();
 
     private final Map<ByteKey, Prefix> prefixes = new LinkedHashMap<>();
     private final Replies encoded = new Replies();
@@ -200,9 +199,7 @@ public final class Tracking {
     public void forgetKeysBeyondLimit() {
         long keysMax = instance.settings().trackingTableMaxKeys;
         for (int i = 0; i < EVICTIONS_PER_CALL_MAX && keysMax > 0 && readers.size() > keysMax; i++) {
-            Iterator<Map.Entry<ByteKey, Set<Long>>> oldest = readers.entrySet().iterator();
-            Map.Entry<ByteKey, Set<Long>> entry = oldest.next();
-            oldest.remove();
+            Map.Entry<ByteKey, Set<Long>> entry = readers.pollFirstEntry();
             invalidateReaders(entry.getKey().bytes(), entry.getValue());
         }
     }

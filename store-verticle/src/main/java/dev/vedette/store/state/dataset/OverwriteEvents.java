@@ -10,6 +10,7 @@ import dev.vedette.keyspace.Keyspace;
 import dev.vedette.keyspace.NotifyClass;
 import dev.vedette.keyspace.ValueType;
 import dev.vedette.store.state.session.ByteKey;
+import dev.vedette.store.state.session.WatchedKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +41,7 @@ public final class OverwriteEvents {
     /** The same, for commands whose own event comes first. */
     private static final Set<String> REPLACING_AFTER = Set.of("rename_to", "copy_to", "restore");
 
-    private record Key(int database, ByteKey name) {}
-
-    private final Map<Key, ValueType> types = new HashMap<>();
+    private final Map<WatchedKey, ValueType> types = new HashMap<>();
     private @Nullable Keyspace keyspace;
 
     /** Records the types of the keys that a command names, in every database that it accesses. */
@@ -69,7 +68,7 @@ public final class OverwriteEvents {
         Object entry = keyspace == null ? null : keyspace.database(database).peek(name, 0, name.length);
         ValueType type = entry == null ? null : Entries.type(entry);
         if (type != null) {
-            types.put(new Key(database, new ByteKey(name)), type);
+            types.put(new WatchedKey(database, new ByteKey(name)), type);
         }
         return type;
     }
@@ -82,7 +81,7 @@ public final class OverwriteEvents {
             out.accept(notifyClass, event);
         }
         if (!ownFirst || REPLACING_AFTER.contains(event)) {
-            ValueType before = types.get(new Key(database, new ByteKey(name)));
+            ValueType before = types.get(new WatchedKey(database, new ByteKey(name)));
             ValueType after = record(database, name);
             if (before != null) {
                 out.accept(NotifyClass.OVERWRITTEN, "overwritten");

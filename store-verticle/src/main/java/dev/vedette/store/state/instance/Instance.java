@@ -34,12 +34,7 @@ public final class Instance {
             switches.add(Switch.AUDIT_PROPAGATION);
         }
         reloadSettings();
-        config.onChange(
-                changed -> {
-                    reloadSettings();
-                    return null;
-                },
-                directives.names().toArray(String[]::new));
+        config.afterChange(this::reloadSettings, directives.names().toArray(String[]::new));
     }
 
     public Settings settings() {

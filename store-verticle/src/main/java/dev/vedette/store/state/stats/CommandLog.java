@@ -41,13 +41,7 @@ public final class CommandLog {
         this.thresholdDirective = thresholdDirective;
         this.lengthDirective = lengthDirective;
         readThreshold();
-        config.onChange(
-                changed -> {
-                    readThreshold();
-                    return null;
-                },
-                thresholdDirective,
-                lengthDirective);
+        config.afterChange(this::readThreshold, thresholdDirective, lengthDirective);
     }
 
     private void readThreshold() {
