@@ -1,5 +1,6 @@
 package dev.vedette.launcher.caches;
 
+import dev.vedette.file.Resources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -280,10 +281,7 @@ record TrainingWorkload(Path directory, boolean quick, Starter start) {
     }
 
     private static String shippedCluster() throws IOException {
-        try (InputStream file = TrainingWorkload.class.getResourceAsStream("/cluster.xml")) {
-            if (file == null) {
-                throw new IOException("cluster.xml is not in the jar");
-            }
+        try (InputStream file = Resources.open(TrainingWorkload.class, "/cluster.xml")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

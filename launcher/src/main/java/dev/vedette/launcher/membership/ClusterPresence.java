@@ -1,6 +1,7 @@
 package dev.vedette.launcher.membership;
 
 import dev.vedette.bus.remote.ClusterBus;
+import dev.vedette.store.StoreVerticle;
 import dev.vedette.wire.bus.NodeAddresses;
 import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.bus.NodeStatus;
@@ -23,17 +24,17 @@ public final class ClusterPresence {
     private final Vertx vertx;
     private final ClusterBus bus;
     private final String node;
-    private final NodeClient client;
+    private final StoreVerticle store;
     private final System.Logger log;
     private final List<ClusterBus.Subscription> hearings = new ArrayList<>();
     private long timer;
     private volatile boolean infoPending;
 
-    private ClusterPresence(Vertx vertx, String node, NodeClient client, System.Logger log) {
+    private ClusterPresence(Vertx vertx, String node, StoreVerticle store, System.Logger log) {
         this.vertx = vertx;
         this.bus = ClusterBus.of(vertx);
         this.node = node;
-        this.client = client;
+        this.store = store;
         this.log = log;
     }
 
@@ -43,15 +44,17 @@ public final class ClusterPresence {
      * @param vertx the clustered instance, which may be shared by several nodes in one process
      * @param node the node's {@code host:port}
      */
-    public static ClusterPresence begin(Vertx vertx, String node, NodeClient client, System.Logger log) {
-        ClusterPresence presence = new ClusterPresence(vertx, node, client, log);
+    public static ClusterPresence begin(Vertx vertx, String node, StoreVerticle store, System.Logger log) {
+        ClusterPresence presence = new ClusterPresence(vertx, node, store, log);
         presence.begin();
         return presence;
     }
 
     private void begin() {
         hearings.add(bus.onStatusRequest(this::publishNow));
-        hearings.add(bus.answer(new NodeAddresses(node).command(), client::execute));
+        hearings.add(bus.answer(
+                new NodeAddresses(node).command(),
+                command -> store.ask(command.arguments(), command.user(), command.password())));
         timer = vertx.setPeriodic(0, PERIOD_MILLIS, tick -> publishNow());
     }
 
@@ -61,7 +64,7 @@ public final class ClusterPresence {
             return; // The pending INFO request will return the current status.
         }
         infoPending = true;
-        client.info().onComplete(answer -> {
+        store.info().onComplete(answer -> {
             infoPending = false;
             if (answer.succeeded()) {
                 bus.publish(

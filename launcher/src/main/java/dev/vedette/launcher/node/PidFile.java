@@ -4,14 +4,18 @@ import dev.vedette.file.ConfigurationFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
-/** Creates and removes the PID file. */
+/** Creates and removes the PID file. A null path means that none is configured. */
 final class PidFile {
 
     private PidFile() {}
 
     /** Writes the file. As in Redis, a failure is only logged. */
-    static void create(Path file, System.Logger log) {
+    static void create(@Nullable Path file, System.Logger log) {
+        if (file == null) {
+            return;
+        }
         try {
             Files.writeString(file, ProcessHandle.current().pid() + "\n");
         } catch (IOException e) {
@@ -21,7 +25,11 @@ final class PidFile {
         }
     }
 
-    static void remove(Path file, System.Logger log) {
+    static void remove(@Nullable Path file, System.Logger log) {
+        if (file == null) {
+            return;
+        }
+        log.log(System.Logger.Level.INFO, "Removing the pid file.");
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {

@@ -66,10 +66,7 @@ public final class SentinelNode {
     }
 
     private void listening() {
-        Path pidFile = pidFile();
-        if (pidFile != null) {
-            PidFile.create(pidFile, log);
-        }
+        PidFile.create(pidFile(), log);
         boolean quiet = !config.logfile().isEmpty() || config.isOn("syslog-enabled");
         Banner.show("sentinel", config.anyPort(), config.isOn("always-show-logo"), quiet, log);
         NotifySocket supervisor = NotifySocket.of(config.supervised(), System.getenv(), log);
@@ -97,11 +94,7 @@ public final class SentinelNode {
         }
         Future<Void> closed = deployment == null ? Future.succeededFuture() : vertx.undeploy(deployment);
         return closed.onComplete(done -> {
-            Path pidFile = pidFile();
-            if (pidFile != null) {
-                log.log(Level.INFO, "Removing the pid file.");
-                PidFile.remove(pidFile, log);
-            }
+            PidFile.remove(pidFile(), log);
             log.log(Level.WARNING, "Sentinel is now ready to exit, bye bye...");
         });
     }

@@ -6,7 +6,6 @@ import dev.vedette.launcher.log.NodeLog;
 import dev.vedette.launcher.log.ProcessLog;
 import dev.vedette.launcher.membership.ClusterMember;
 import dev.vedette.launcher.membership.ClusterPresence;
-import dev.vedette.launcher.membership.NodeClient;
 import dev.vedette.launcher.system.OomScore;
 import dev.vedette.replication.ReplicationVerticle;
 import dev.vedette.sentinel.clusterport.ClusterVoter;
@@ -26,7 +25,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,7 +43,7 @@ public final class ServerNode {
     private final ServerConfig config;
     private final NodeLog log;
     private final IntConsumer end;
-    private @Nullable StoreVerticle store;
+    private final StoreVerticle store;
     private final NodeAddresses addresses;
     private final List<String> deployments = new CopyOnWriteArrayList<>();
     private volatile @Nullable ClusterPresence presence;
@@ -65,6 +63,7 @@ public final class ServerNode {
         this.end = end;
         this.oomScore = new OomScore(log);
         this.dataDirectory = new DataDirectoryHold(vertx, log);
+        this.store = makeStore();
     }
 
     /**
@@ -75,7 +74,6 @@ public final class ServerNode {
      */
     public static ServerNode of(Vertx vertx, ServerConfig config, NodeLog log, IntConsumer end) {
         ServerNode node = new ServerNode(vertx, config, log, end);
-        node.store = node.makeStore();
         config.afterChange(() -> log.configure(config::getString), "loglevel", "log-format", "log-timestamp-format");
         config.onChange(
                 changed -> node.adjustOomScore() ? null : "Failed to set current oom_score_adj. Check server logs.",
@@ -126,8 +124,9 @@ public final class ServerNode {
         });
     }
 
-    private StoreVerticle store() {
-        return Objects.requireNonNull(store, "no store yet");
+    /** Returns the store, to which this process can send commands without a socket. */
+    public StoreVerticle store() {
+        return store;
     }
 
     /**
@@ -137,7 +136,7 @@ public final class ServerNode {
         log.setRole(config.master() == null ? 'M' : 'S');
         ReplicationVerticle replication = new ReplicationVerticle(addresses, ReplicationSettings.of(config, null), log);
         Future<Void> locked = dataDirectory.acquire(config.directory());
-        return MonitoringPort.open(vertx, config, store())
+        return MonitoringPort.open(vertx, config, store)
                 .compose(opened -> {
                     monitoring = opened;
                     return vertx.deployVerticle(replication);
@@ -146,12 +145,12 @@ public final class ServerNode {
                     deployments.add(id);
                     return locked;
                 })
-                .compose(held -> vertx.deployVerticle(store()))
+                .compose(held -> vertx.deployVerticle(store))
                 .compose(id -> {
                     deployments.add(0, id);
                     return startVoter();
                 })
-                .compose(started -> store().ready())
+                .compose(started -> store.ready())
                 .onSuccess(loaded -> ready())
                 .onFailure(failure -> dataDirectory.release());
     }
@@ -159,16 +158,13 @@ public final class ServerNode {
     /** In cluster mode, opens the cluster port while the data loads, so that a large node votes from the start. */
     private Future<?> startVoter() {
         return config.getBool("cluster-enabled")
-                ? ClusterVoter.start(store().clusterNode(), addresses, log).onSuccess(started -> voter = started)
+                ? ClusterVoter.start(store.clusterNode(), addresses, log).onSuccess(started -> voter = started)
                 : Future.succeededFuture();
     }
 
     /** Writes the PID file and logs the banner, before the data is loaded. */
     private void introduce() {
-        Path pidFile = pidFile();
-        if (pidFile != null) {
-            PidFile.create(pidFile, log);
-        }
+        PidFile.create(pidFile(), log);
         manager = NotifySocket.of(config.getString("supervised"), System.getenv(), log);
         adjustOomScore();
         Banner.show(config, log);
@@ -196,14 +192,14 @@ public final class ServerNode {
     public void warmUp(String state) {
         warmUp = state;
         if (state.equals("running")) {
-            store().prepareScripts();
+            store.prepareScripts();
         }
     }
 
     /** Starts publishing this node's status to the Hazelcast cluster. Call once, after {@link #start}. */
     public void joined(ClusterMember member) {
         String name = NodeName.of(announcedHost(), config.bindAddresses(), member.host(), announcedPort());
-        presence = ClusterPresence.begin(member.vertx(), name, client(), log);
+        presence = ClusterPresence.begin(member.vertx(), name, store, log);
         ClusterVoter running = voter;
         if (running != null) {
             running.join(ClusterBus.of(member.vertx()), member.vertx().getOrCreateContext(), member::servers);
@@ -216,11 +212,6 @@ public final class ServerNode {
      */
     public String memberAttribute() {
         return announcedHost() + ":" + announcedPort();
-    }
-
-    /** Returns the in-process client that the cluster and the console use to reach this node. */
-    public NodeClient client() {
-        return new InProcessClient(store());
     }
 
     private String announcedHost() {
@@ -244,7 +235,7 @@ public final class ServerNode {
      * @return a future that fails if the data could not be saved, in which case the server keeps running
      */
     public Future<Void> shutdown(String signal) {
-        return store().shutdown(optionsFor(signal)).compose(over -> stopVoter()).compose(stopped -> {
+        return store.shutdown(optionsFor(signal)).compose(over -> stopVoter()).compose(stopped -> {
             List<Future<Void>> closing = new ArrayList<>();
             for (String deployment : deployments) {
                 closing.add(vertx.undeploy(deployment));
@@ -263,7 +254,7 @@ public final class ServerNode {
      * outlives the server: call it on the event loop, then close Vert.x.
      */
     public void halt() {
-        store().halt();
+        store.halt();
         dataDirectory.release();
     }
 
@@ -296,11 +287,7 @@ public final class ServerNode {
         if (present != null) {
             present.close();
         }
-        Path pidFile = pidFile();
-        if (pidFile != null) {
-            log.log(Level.INFO, "Removing the pid file.");
-            PidFile.remove(pidFile, log);
-        }
+        PidFile.remove(pidFile(), log);
         log.log(Level.WARNING, "Redis is now ready to exit, bye bye...");
     }
 }

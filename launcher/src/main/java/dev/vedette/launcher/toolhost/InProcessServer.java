@@ -8,7 +8,6 @@ import dev.vedette.store.DataNotLoadedException;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.tools.host.SourceFindings;
 import dev.vedette.tools.host.TemporaryServer;
-import dev.vedette.wire.bus.NodeCommand;
 import dev.vedette.wire.rdb.RdbReader;
 import dev.vedette.wire.resp.Reply;
 import dev.vedette.wire.resp.RespDecoder;
@@ -80,7 +79,7 @@ final class InProcessServer implements TemporaryServer {
     @Override
     public Reply call(List<String> command) throws IOException {
         RespDecoder decoder = new RespDecoder(1 << 20, 100_000);
-        Buffer reply = await(server -> server.client().execute(new NodeCommand(command, "", "")));
+        Buffer reply = await(server -> server.store().ask(command, "", ""));
         decoder.feed(reply);
         try {
             return Objects.requireNonNull(decoder.next());
