@@ -12,12 +12,12 @@
 
   <properties>
     <jmh.version>1.37</jmh.version>
+    <indirectly.used>:store-verticle</indirectly.used>
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-json</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-probabilistic</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>vedette-store</artifactId></dependency>
+    <dependency><groupId>dev.vedette</groupId><artifactId>store-verticle</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.vedette</groupId><artifactId>vedette-socket</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>

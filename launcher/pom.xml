@@ -12,7 +12,7 @@
 
   <properties>
     <indirectly.used>:netty-transport-native-*,:netty-codec-haproxy,:slf4j-jdk14,:netty-pkitesting,org.bouncycastle</indirectly.used>
-    <transitive.in.tests>io.netty</transitive.in.tests>
+    <transitive.in.tests>io.netty,:vedette-client,:vertx-redis-client</transitive.in.tests>
   </properties>
 
   <!-- In class path order. The server's own jars come first, because every opened jar stays in memory. -->
