@@ -35,7 +35,8 @@ sed -i "s/^## $version (unreleased)/## $version/" CHANGELOG.md
 
 echo "Building the jars, the archive and the Maven repository"
 # The commit has passed `make test`, so this skips the checks, and the AOT caches, which no archive contains.
-mvn -B -ntp -q -T 2 -P '!strict,!format,!distribution' -Dmaven.test.skip -DskipTests -pl launcher,embedding/vertx,embedding/junit5 -am \
+mvn -B -ntp -q -T 2 -P '!strict,!format,!distribution' -Dmaven.test.skip -DskipTests \
+  -pl launcher,extensions/all,embedding/vertx,embedding/junit5 -am \
   package org.apache.maven.plugins:maven-deploy-plugin:3.1.4:deploy "-DaltDeploymentRepository=release::file://$work/maven" \
   org.cyclonedx:cyclonedx-maven-plugin:2.9.1:makeBom -Dcyclonedx.skipAttach -DoutputFormat=json -DincludeProvidedScope=false
 mv "launcher/target/vedette-$version.tar.gz" "$out/"
