@@ -204,10 +204,10 @@ class SentinelRedisIT {
         return master;
     }
 
-    /** Waits until every other running server follows the master. */
-    private void awaitReplicasOf(Node master) {
+    /** Waits until all other servers, except the absent ones, follow the master. */
+    private void awaitReplicasOf(Node master, Node... absent) {
         for (Node server : servers) {
-            if (server.isAlive() && !server.equals(master)) {
+            if (!server.equals(master) && !List.of(absent).contains(server)) {
                 server.awaitInfo("replication", "role", "slave");
                 server.awaitInfo("replication", "master_port", Integer.toString(master.port()));
                 server.awaitUp();
@@ -227,11 +227,12 @@ class SentinelRedisIT {
         old.signal("KILL");
 
         Node master = awaitNewMaster();
-        awaitReplicasOf(master);
+        awaitReplicasOf(master, old);
         assertEquals("kept", TestClient.text(master.port(), "GET", "before"));
         assertEquals("OK", TestClient.text(master.port(), "SET", "after", "new"));
 
         old.start();
+        old.awaitServing();
         awaitReplicasOf(master);
         Eventually.equal("the old master's value", "new", () -> TestClient.text(old.port(), "GET", "after"));
         for (int port : sentinels.keySet()) {

@@ -19,7 +19,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
-import io.vertx.junit5.Checkpoint;
 import io.vertx.junit5.Timeout;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -70,11 +70,13 @@ class ConsoleVerticleIT {
     }
 
     @Test
-    void requestsTheNodesStatusWhenItStarts(VertxTestContext test) {
-        Checkpoint requested = test.checkpoint();
-        vertx.eventBus().consumer(NodeStatus.ASK_ADDRESS, _ -> requested.flag());
+    void requestsTheNodesStatusWhenItStarts() throws TimeoutException {
+        AtomicInteger requests = new AtomicInteger();
+        vertx.eventBus().consumer(NodeStatus.ASK_ADDRESS, _ -> requests.incrementAndGet());
 
-        deploy(ANY_PORT).onFailure(test::failNow);
+        await(deploy(ANY_PORT));
+
+        Eventually.equal("the number of status requests", 1, requests::get);
     }
 
     @Test

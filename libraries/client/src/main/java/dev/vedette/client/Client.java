@@ -36,7 +36,8 @@ public final class Client {
     }
 
     /**
-     * Connects and logs in. The future may also fail with a {@link Login.RejectedException} or a {@link TimeoutException}.
+     * Connects and logs in. The future may also fail with a {@link Login.RejectedException} or a {@link
+     * java.util.concurrent.TimeoutException}.
      *
      * @param timeoutMillis the limit for all steps together
      */

@@ -2,10 +2,13 @@ package dev.vedette.system.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.vedette.keyspace.OpaqueValue;
 import dev.vedette.store.config.InstalledExtensions;
 import dev.vedette.store.config.MissingFeatures;
 import dev.vedette.store.config.ServerConfig;
 import dev.vedette.store.transcript.TranscriptTest;
+import dev.vedette.store.type.DataTypes;
+import dev.vedette.wire.rdb.RdbFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +29,13 @@ class BundledExtensionsTest {
     @TestFactory
     Stream<DynamicTest> transcripts() throws IOException {
         return TranscriptTest.play("extensions");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ReJSON-RL", "MBbloom--", "MBbloomCF", "CMSk-TYPE", "TopK-TYPE", "TDIS-TYPE"})
+    void anOpaqueValueWithAnExtensionsTypeNameIsWrittenUnchanged(String name) {
+        OpaqueValue opaque = new OpaqueValue(name, RdbFormat.TYPE_MODULE_2, new byte[0]);
+        assertEquals("OpaqueType", DataTypes.of(opaque).getClass().getSimpleName());
     }
 
     /** Returns the first two words of each warning. */

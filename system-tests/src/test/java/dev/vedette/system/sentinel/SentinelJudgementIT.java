@@ -164,6 +164,23 @@ class SentinelJudgementIT {
             assertEquals(master.port(), masterAt(sentinel));
         }
         assertTrue(seen >= 2, "a quorum saw the loss");
+        assertStateSurvivesAKill(sentinels.getFirst(), master);
+    }
+
+    private void assertStateSurvivesAKill(Node sentinel, Node master) throws IOException {
+        sentinel.awaitLog("+switch-master " + MASTER);
+        String id = TestClient.text(sentinel.port(), "SENTINEL", "MYID");
+        var before = TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", MASTER);
+        sentinel.signal("KILL");
+        assertEquals("", sentinel.standardError());
+        sentinel.start();
+        sentinel.awaitServing();
+        assertEquals(master.port(), masterAt(sentinel));
+        assertEquals(id, TestClient.text(sentinel.port(), "SENTINEL", "MYID"));
+        var after = TestClient.fields(sentinel.port(), "SENTINEL", "MASTER", MASTER);
+        assertEquals(before.get("config-epoch"), after.get("config-epoch"));
+        assertEquals("2", after.get("num-slaves"));
+        assertEquals("2", after.get("num-other-sentinels"));
     }
 
     @Test

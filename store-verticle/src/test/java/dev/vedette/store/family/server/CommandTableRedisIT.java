@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.vedette.store.MemoryServer;
 import dev.vedette.store.command.Command;
-import dev.vedette.store.type.DataTypes;
 import dev.vedette.testkit.RealRedis;
 import dev.vedette.wire.resp.Reply;
 import java.nio.file.Path;
@@ -61,11 +60,8 @@ class CommandTableRedisIT {
         try (RealRedis redis = RealRedis.start(folder)) {
             ServerFacts old = ServerFacts.query(redis::command);
             old.commands().forEach(this::compare);
-            Set<String> ofModules = DataTypes.moduleCommands();
             for (Command command : server.store.commands.all()) {
-                if (!NewerServersTest.isNewer(command)
-                        && !OWN.contains(command.name())
-                        && !ofModules.contains(command.name())) {
+                if (!NewerServersTest.isNewer(command) && !OWN.contains(command.name())) {
                     compareDocs(command, redis, server, old);
                 }
             }
