@@ -113,7 +113,11 @@ public final class BlockingConnection implements AutoCloseable {
         onEventLoop(() -> connection.sendAll(copy).forEach(reply -> reply.onSuccess(this::enqueue)));
     }
 
-    /** Returns the next reply or Pub/Sub message. A timeout closes the connection. */
+    /** Like {@link #send(List)}, but faster for many commands with short replies. No reply is available before the last one. */
+public void sendBatch(List<byte[][]> commands) { List<byte[][]> copy = List.copyOf(commands);
+onEventLoop(() -> connection.sendBatch(copy).onSuccess(all -> all.forEach(this::enqueue))); }
+
+/** Returns the next reply or Pub/Sub message. A timeout closes the connection. */
     public Reply reply() throws IOException {
         Optional<Reply> reply = take();
         if (reply.isEmpty()) {

@@ -47,6 +47,7 @@ public final class Connection {
     private Consumer<Reply> messageHandler = message -> {};
     private Consumer<Throwable> lossHandler = cause -> {};
     private int pending;
+private boolean sending;
     private long receivedBytes;
     private long receivedBytesMax = Long.MAX_VALUE;
     private volatile long lastReceivedNanos = System.nanoTime();
@@ -82,8 +83,7 @@ public final class Connection {
         }
         Promise<Response> response = Promise.promise();
         backlog.add(new Unsent(RedisBinding.request(command), response));
-        pending++;
-        sendBacklog();
+        pending++; sending = true; sendBacklog(); sending = false;
         return response.future().andThen(done -> pending--).map(Replies::of);
     }
 
@@ -92,7 +92,7 @@ public final class Connection {
         if (commands.size() == 1 || !VertxInternals.channel(socket).isActive()) {
             return commands.stream().map(this::send).toList();
         }
-        // RedisConnection.batch would discard all replies if one of them is an error.
+        // RedisConnection.batch would discard the replies that arrived before the connection was lost.
         ChannelPipeline handlers = VertxInternals.channel(socket).pipeline();
         ChannelHandler singleFlush = new FlushConsolidationHandler(Integer.MAX_VALUE, true);
         handlers.addBefore(handlers.lastContext().name(), null, singleFlush);
@@ -103,7 +103,14 @@ public final class Connection {
         }
     }
 
-    /** Sends commands whose arguments have one byte per char, and returns all replies. */
+    /** Like {@link #sendAll} with less work per command, but the replies arrive together or not at all. */
+Future<List<Reply>> sendBatch(List<byte[][]> commands) {
+if (isClosed() || pending + commands.size() > IN_FLIGHT_MAX) { return Future.all(sendAll(commands)).map(all -> all.list()); }
+int count = commands.size();
+pending += count;
+return redis.batch(commands.stream().map(RedisBinding::request).toList()).andThen(done -> pending -= count).map(responses -> responses.stream().map(Replies::of).toList()); }
+
+/** Sends commands whose arguments have one byte per char, and returns all replies. */
     public Future<List<Reply>> pipeline(List<List<String>> commands) {
         return Future.all(sendAll(commands.stream().map(ByteText::bytes).toList()))
                 .map(all -> all.list());
@@ -123,7 +130,10 @@ public final class Connection {
         messageHandler = handler;
     }
 
-    /** Sets the handler that receives the cause if the connection ends other than by {@link #close}. */
+    /**
+ * Sets the handler that receives the cause if the connection ends other than by {@link #close}. It never runs
+ * inside {@link #send}, even if the write fails.
+ */
     public void onLost(Consumer<Throwable> handler) {
         lossHandler = handler;
     }
@@ -192,7 +202,7 @@ public final class Connection {
         while (!backlog.isEmpty()) {
             backlog.remove().response().fail(cause);
         }
-        lossHandler.accept(cause);
+        if (sending) { vertx.runOnContext(later -> lossHandler.accept(cause)); } else { lossHandler.accept(cause); }
     }
 
     void pause() {

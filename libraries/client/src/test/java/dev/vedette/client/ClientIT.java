@@ -1,5 +1,9 @@
 package dev.vedette.client;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import dev.vedette.net.VertxInternals;
+import io.netty.channel.socket.DuplexChannel;
+import io.vertx.core.Promise;
 import static dev.vedette.client.ScriptedServer.WAIT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -120,7 +124,28 @@ class ClientIT {
         server.expect("AUTH", "secret").expectEnd();
     }
 
-    @Test
+    @Test void aFailedWriteIsReportedAfterSendReturns(Vertx vertx) throws Exception {
+Future<Boolean> reportedInSend = onEventLoop(() -> client.openSocket(server.endpoint()).compose(socket -> {
+Connection connection = Connection.over(vertx, socket, ReplyLimits.DEFAULT);
+Promise<Throwable> lost = Promise.promise();
+connection.onLost(lost::complete);
+var _ = ((DuplexChannel) VertxInternals.channel(socket)).shutdownOutput();
+assertTrue(connection.send(List.of("PING")).failed());
+return lost.future().map(lost.future().isComplete()); }));
+assertFalse(await(reportedInSend)); }
+
+@Test void aBatchReturnsErrorsAsValuesAndFailsWithItsConnection() throws IOException {
+BlockingConnection connection = open();
+List<byte[][]> batch = Collections.nCopies(2, ByteText.bytes(List.of("SAVE")));
+connection.sendBatch(batch);
+server.expect("SAVE").expect("SAVE").write("-ERR full\r\n+OK\r\n");
+assertEquals(new Reply.Error("ERR full"), connection.reply());
+assertEquals(OK, connection.reply());
+connection.sendBatch(batch);
+server.expect("SAVE").expect("SAVE").close();
+assertFails("the server closed the connection", connection::reply); }
+
+@Test
     void aTimeoutFailsQueuedCommandsToo() {
         List<byte[][]> commands = Collections.nCopies(Connection.IN_FLIGHT_MAX + 1, ByteText.bytes(List.of("PING")));
         Future<Reply> last = connected(

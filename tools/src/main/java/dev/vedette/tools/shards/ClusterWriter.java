@@ -79,7 +79,7 @@ final class ClusterWriter implements AutoCloseable {
         pipelines.forEach(pipeline -> pipeline.connection.close());
     }
 
-    /** One batch is filled and encoded while the previous one is in flight. */
+    /** One batch is filled while the previous one is in flight. */
     private static final class Pipeline {
         private final BlockingConnection connection;
         private long unsentBytes;
@@ -102,11 +102,7 @@ final class ClusterWriter implements AutoCloseable {
 
         void send() throws ToolException {
             if (!unsent.isEmpty()) {
-                if (unsentBytes > 2 * BATCH_BYTES) {
-                    receive(); // Limits the heap to one encoded copy of a large value.
-                }
-                connection.send(unsent);
-                receive();
+                receive(); connection.sendBatch(unsent);
                 inFlight = unsent;
                 unsent = new ArrayList<>();
                 unsentBytes = 0;
