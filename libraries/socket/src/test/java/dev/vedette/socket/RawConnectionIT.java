@@ -96,4 +96,9 @@ class RawConnectionIT {
                 "the reply is too long",
                 assertThrows(IOException.class, client::reply).getMessage());
     }
+
+@Test void noticesACloseBehindUnreadInputAndKeepsThatInput() throws IOException {
+serverSends("+first\r\n+sec"); assertEquals("first", client.reply().text()); client.checkOpen(Duration.ofMillis(1));
+serverSends("ond\r\n"); server.close();
+assertThrows(EOFException.class, () -> client.checkOpen(TIMEOUT)); assertEquals("second", client.reply().text()); }
 }

@@ -93,7 +93,7 @@ final class CliConnection implements AutoCloseable {
     boolean isOpen() {
         try {
             if (System.nanoTime() - repliedNanos > RECENT.toNanos()) {
-                socket.awaitInput(PROBE);
+                socket.checkOpen(PROBE);
             }
             return true;
         } catch (IOException ended) {
