@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the event loop. All output goes through the reply buffer.
  */
 public final class Session {
-    private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\p{XDigit}{8}-(cmd|pubsub)");
+    private static final Pattern SENTINEL_NAME = Pattern.compile("sentinel-\\S{8}-(cmd|pubsub)");
 
     /** The client type, as used by CLIENT LIST and CLIENT KILL TYPE. */
     public enum Kind {
