@@ -38,6 +38,7 @@ final class ConfigStateFile {
     private final Logger log;
     private @Nullable String failure;
     private long retryTimer = -1;
+private boolean closed;
 
     ConfigStateFile(
             Vertx vertx, Path path, RuntimeState runtime, Supplier<List<String>> users, Decider decider, Logger log) {
@@ -57,7 +58,7 @@ final class ConfigStateFile {
     }
 
     /** Writes and fsyncs the given state. The future completes on the event loop, after the result is reported. */
-    Future<Void> save(Effect.Persist persist) {
+    Future<Void> save(Effect.Persist persist) { if (closed) { return Future.failedFuture("the sentinel has stopped"); }
         SentinelConfig next = runtime.config()
                 .with(
                         StateMapping.toSettings(runtime.settings(), persist.persisted(), runtime.rules()),
@@ -72,8 +73,7 @@ final class ConfigStateFile {
                 .andThen(result -> {
                     if (result.succeeded()) {
                         succeeded();
-                    } else {
-                        failed(result.cause());
+                    } else if (!closed) { failed(result.cause());
                     }
                 });
     }
@@ -100,7 +100,8 @@ final class ConfigStateFile {
         retryTimer = vertx.setTimer(RETRY_MS, timer -> save());
     }
 
-    void close() {
+    /** Interrupts a save that is in progress, which is then neither reported nor retried. */
+void close() { closed = true;
         vertx.cancelTimer(retryTimer);
         disk.close();
     }

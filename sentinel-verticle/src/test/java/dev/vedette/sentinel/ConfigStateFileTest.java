@@ -68,5 +68,7 @@ class ConfigStateFileTest {
         assertEquals("-cannot-vote #the configuration file can be saved again", next());
         assertTrue(Files.readString(path)
                 .contains("sentinel myid " + runtime.state().myId()));
+
+file.close(); assertEquals("the sentinel has stopped", file.save().cause().getMessage());
     }
 }
