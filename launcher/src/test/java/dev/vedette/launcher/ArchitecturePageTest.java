@@ -72,7 +72,7 @@ class ArchitecturePageTest {
     @Test
     void theWriteDiagramNamesExistingClasses() throws Exception {
         Set<String> files = new TreeSet<>();
-        for (String module : List.of("store-verticle", "replication-verticle")) {
+        for (String module : List.of("store-verticle", "replication-verticle", "libraries/keyspace")) {
             try (Stream<Path> sources = Files.walk(ROOT.resolve(module + "/src/main/java"))) {
                 files.addAll(
                         sources.map(path -> String.valueOf(path.getFileName())).collect(Collectors.toSet()));
