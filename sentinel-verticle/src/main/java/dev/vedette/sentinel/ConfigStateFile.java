@@ -38,7 +38,7 @@ final class ConfigStateFile {
     private final Logger log;
     private @Nullable String failure;
     private long retryTimer = -1;
-private boolean closed;
+    private boolean closed;
 
     ConfigStateFile(
             Vertx vertx, Path path, RuntimeState runtime, Supplier<List<String>> users, Decider decider, Logger log) {
@@ -58,7 +58,10 @@ private boolean closed;
     }
 
     /** Writes and fsyncs the given state. The future completes on the event loop, after the result is reported. */
-    Future<Void> save(Effect.Persist persist) { if (closed) { return Future.failedFuture("the sentinel has stopped"); }
+    Future<Void> save(Effect.Persist persist) {
+        if (closed) {
+            return Future.failedFuture("the sentinel has stopped");
+        }
         SentinelConfig next = runtime.config()
                 .with(
                         StateMapping.toSettings(runtime.settings(), persist.persisted(), runtime.rules()),
@@ -73,7 +76,8 @@ private boolean closed;
                 .andThen(result -> {
                     if (result.succeeded()) {
                         succeeded();
-                    } else if (!closed) { failed(result.cause());
+                    } else if (!closed) {
+                        failed(result.cause());
                     }
                 });
     }
@@ -101,7 +105,8 @@ private boolean closed;
     }
 
     /** Interrupts a save that is in progress, which is then neither reported nor retried. */
-void close() { closed = true;
+    void close() {
+        closed = true;
         vertx.cancelTimer(retryTimer);
         disk.close();
     }

@@ -69,6 +69,7 @@ class ConfigStateFileTest {
         assertTrue(Files.readString(path)
                 .contains("sentinel myid " + runtime.state().myId()));
 
-file.close(); assertEquals("the sentinel has stopped", file.save().cause().getMessage());
+        file.close();
+        assertEquals("the sentinel has stopped", file.save().cause().getMessage());
     }
 }

@@ -114,10 +114,12 @@ public final class BlockingConnection implements AutoCloseable {
     }
 
     /** Like {@link #send(List)}, but faster for many commands with short replies. No reply is available before the last one. */
-public void sendBatch(List<byte[][]> commands) { List<byte[][]> copy = List.copyOf(commands);
-onEventLoop(() -> connection.sendBatch(copy).onSuccess(all -> all.forEach(this::enqueue))); }
+    public void sendBatch(List<byte[][]> commands) {
+        List<byte[][]> copy = List.copyOf(commands);
+        onEventLoop(() -> connection.sendBatch(copy).onSuccess(all -> all.forEach(this::enqueue)));
+    }
 
-/** Returns the next reply or Pub/Sub message. A timeout closes the connection. */
+    /** Returns the next reply or Pub/Sub message. A timeout closes the connection. */
     public Reply reply() throws IOException {
         Optional<Reply> reply = take();
         if (reply.isEmpty()) {

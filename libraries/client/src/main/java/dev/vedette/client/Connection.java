@@ -47,7 +47,7 @@ public final class Connection {
     private Consumer<Reply> messageHandler = message -> {};
     private Consumer<Throwable> lossHandler = cause -> {};
     private int pending;
-private boolean sending;
+    private boolean sending;
     private long receivedBytes;
     private long receivedBytesMax = Long.MAX_VALUE;
     private volatile long lastReceivedNanos = System.nanoTime();
@@ -83,7 +83,10 @@ private boolean sending;
         }
         Promise<Response> response = Promise.promise();
         backlog.add(new Unsent(RedisBinding.request(command), response));
-        pending++; sending = true; sendBacklog(); sending = false;
+        pending++;
+        sending = true;
+        sendBacklog();
+        sending = false;
         return response.future().andThen(done -> pending--).map(Replies::of);
     }
 
@@ -104,13 +107,18 @@ private boolean sending;
     }
 
     /** Like {@link #sendAll} with less work per command, but the replies arrive together or not at all. */
-Future<List<Reply>> sendBatch(List<byte[][]> commands) {
-if (isClosed() || pending + commands.size() > IN_FLIGHT_MAX) { return Future.all(sendAll(commands)).map(all -> all.list()); }
-int count = commands.size();
-pending += count;
-return redis.batch(commands.stream().map(RedisBinding::request).toList()).andThen(done -> pending -= count).map(responses -> responses.stream().map(Replies::of).toList()); }
+    Future<List<Reply>> sendBatch(List<byte[][]> commands) {
+        if (isClosed() || pending + commands.size() > IN_FLIGHT_MAX) {
+            return Future.all(sendAll(commands)).map(all -> all.list());
+        }
+        int count = commands.size();
+        pending += count;
+        return redis.batch(commands.stream().map(RedisBinding::request).toList())
+                .andThen(done -> pending -= count)
+                .map(responses -> responses.stream().map(Replies::of).toList());
+    }
 
-/** Sends commands whose arguments have one byte per char, and returns all replies. */
+    /** Sends commands whose arguments have one byte per char, and returns all replies. */
     public Future<List<Reply>> pipeline(List<List<String>> commands) {
         return Future.all(sendAll(commands.stream().map(ByteText::bytes).toList()))
                 .map(all -> all.list());
@@ -131,9 +139,9 @@ return redis.batch(commands.stream().map(RedisBinding::request).toList()).andThe
     }
 
     /**
- * Sets the handler that receives the cause if the connection ends other than by {@link #close}. It never runs
- * inside {@link #send}, even if the write fails.
- */
+     * Sets the handler that receives the cause if the connection ends other than by {@link #close}. It never runs
+     * inside {@link #send}, even if the write fails.
+     */
     public void onLost(Consumer<Throwable> handler) {
         lossHandler = handler;
     }
@@ -202,7 +210,11 @@ return redis.batch(commands.stream().map(RedisBinding::request).toList()).andThe
         while (!backlog.isEmpty()) {
             backlog.remove().response().fail(cause);
         }
-        if (sending) { vertx.runOnContext(later -> lossHandler.accept(cause)); } else { lossHandler.accept(cause); }
+        if (sending) {
+            vertx.runOnContext(later -> lossHandler.accept(cause));
+        } else {
+            lossHandler.accept(cause);
+        }
     }
 
     void pause() {

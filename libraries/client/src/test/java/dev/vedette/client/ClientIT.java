@@ -1,15 +1,13 @@
 package dev.vedette.client;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import dev.vedette.net.VertxInternals;
-import io.netty.channel.socket.DuplexChannel;
-import io.vertx.core.Promise;
 import static dev.vedette.client.ScriptedServer.WAIT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.vedette.net.VertxInternals;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.testkit.Certificates;
 import dev.vedette.wire.resp.Reply;
@@ -17,8 +15,10 @@ import dev.vedette.wire.resp.RespDecoder;
 import dev.vedette.wire.tls.Encryption;
 import dev.vedette.wire.tls.TlsException;
 import dev.vedette.wire.tls.TlsSettings;
+import io.netty.channel.socket.DuplexChannel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServer;
@@ -124,28 +124,34 @@ class ClientIT {
         server.expect("AUTH", "secret").expectEnd();
     }
 
-    @Test void aFailedWriteIsReportedAfterSendReturns(Vertx vertx) throws Exception {
-Future<Boolean> reportedInSend = onEventLoop(() -> client.openSocket(server.endpoint()).compose(socket -> {
-Connection connection = Connection.over(vertx, socket, ReplyLimits.DEFAULT);
-Promise<Throwable> lost = Promise.promise();
-connection.onLost(lost::complete);
-var _ = ((DuplexChannel) VertxInternals.channel(socket)).shutdownOutput();
-assertTrue(connection.send(List.of("PING")).failed());
-return lost.future().map(lost.future().isComplete()); }));
-assertFalse(await(reportedInSend)); }
+    @Test
+    void aFailedWriteIsReportedAfterSendReturns(Vertx vertx) throws Exception {
+        Future<Boolean> reportedInSend =
+                onEventLoop(() -> client.openSocket(server.endpoint()).compose(socket -> {
+                    Connection connection = Connection.over(vertx, socket, ReplyLimits.DEFAULT);
+                    Promise<Throwable> lost = Promise.promise();
+                    connection.onLost(lost::complete);
+                    var _ = ((DuplexChannel) VertxInternals.channel(socket)).shutdownOutput();
+                    assertTrue(connection.send(List.of("PING")).failed());
+                    return lost.future().map(lost.future().isComplete());
+                }));
+        assertFalse(await(reportedInSend));
+    }
 
-@Test void aBatchReturnsErrorsAsValuesAndFailsWithItsConnection() throws IOException {
-BlockingConnection connection = open();
-List<byte[][]> batch = Collections.nCopies(2, ByteText.bytes(List.of("SAVE")));
-connection.sendBatch(batch);
-server.expect("SAVE").expect("SAVE").write("-ERR full\r\n+OK\r\n");
-assertEquals(new Reply.Error("ERR full"), connection.reply());
-assertEquals(OK, connection.reply());
-connection.sendBatch(batch);
-server.expect("SAVE").expect("SAVE").close();
-assertFails("the server closed the connection", connection::reply); }
+    @Test
+    void aBatchReturnsErrorsAsValuesAndFailsWithItsConnection() throws IOException {
+        BlockingConnection connection = open();
+        List<byte[][]> batch = Collections.nCopies(2, ByteText.bytes(List.of("SAVE")));
+        connection.sendBatch(batch);
+        server.expect("SAVE").expect("SAVE").write("-ERR full\r\n+OK\r\n");
+        assertEquals(new Reply.Error("ERR full"), connection.reply());
+        assertEquals(OK, connection.reply());
+        connection.sendBatch(batch);
+        server.expect("SAVE").expect("SAVE").close();
+        assertFails("the server closed the connection", connection::reply);
+    }
 
-@Test
+    @Test
     void aTimeoutFailsQueuedCommandsToo() {
         List<byte[][]> commands = Collections.nCopies(Connection.IN_FLIGHT_MAX + 1, ByteText.bytes(List.of("PING")));
         Future<Reply> last = connected(

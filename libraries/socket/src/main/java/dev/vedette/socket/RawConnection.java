@@ -223,11 +223,13 @@ public final class RawConnection implements AutoCloseable {
     }
 
     /** Throws if the server has closed the connection, even behind unread input. Waits up to {@code limit} for each read. */
-public void checkOpen(Duration limit) throws IOException { while (in.readAhead(limit)) {
-// The input stays in the buffer.
-} }
+    public void checkOpen(Duration limit) throws IOException {
+        while (in.readAhead(limit)) {
+            // The input stays in the buffer.
+        }
+    }
 
-/** Closes the socket at once. It sends no TLS close_notify, which could block on an unresponsive server. */
+    /** Closes the socket at once. It sends no TLS close_notify, which could block on an unresponsive server. */
     @Override
     public void close() {
         try {

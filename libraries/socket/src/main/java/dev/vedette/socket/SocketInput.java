@@ -45,22 +45,28 @@ final class SocketInput extends InputStream {
 
     /** Returns whether a byte is available within the time limit. Zero means no limit. */
     boolean await(Duration limit) throws IOException {
-        return buffer.hasRemaining() || readAhead(limit); }
+        return buffer.hasRemaining() || readAhead(limit);
+    }
 
-/** Appends to the unread bytes. Returns false if none arrive within the time limit, or if the buffer is full. */
-boolean readAhead(Duration limit) throws IOException {
-buffer.compact();
-try { int count = buffer.hasRemaining() ? receive(millis(limit)) : 0;
-if (count < 0) { throw new EOFException("the server closed the connection"); }
-buffer.position(buffer.position() + count);
-return count > 0; } finally { buffer.flip(); } }
+    /** Appends to the unread bytes. Returns false if none arrive within the time limit, or if the buffer is full. */
+    boolean readAhead(Duration limit) throws IOException {
+        buffer.compact();
+        try {
+            int count = buffer.hasRemaining() ? receive(millis(limit)) : 0;
+            if (count < 0) {
+                throw new EOFException("the server closed the connection");
+            }
+            buffer.position(buffer.position() + count);
+            return count > 0;
+        } finally {
+            buffer.flip();
+        }
+    }
 
     private int receive(int millis) throws IOException {
         try {
             if (tcp == null) {
-                return millis == 0 || becomesReadable(millis)
-                        ? channel.read(buffer.duplicate())
-                        : 0;
+                return millis == 0 || becomesReadable(millis) ? channel.read(buffer.duplicate()) : 0;
             }
             tcp.setSoTimeout(millis);
             return tcp.getInputStream().read(buffer.array(), buffer.position(), buffer.remaining());

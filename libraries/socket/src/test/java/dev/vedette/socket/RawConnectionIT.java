@@ -97,8 +97,14 @@ class RawConnectionIT {
                 assertThrows(IOException.class, client::reply).getMessage());
     }
 
-@Test void noticesACloseBehindUnreadInputAndKeepsThatInput() throws IOException {
-serverSends("+first\r\n+sec"); assertEquals("first", client.reply().text()); client.checkOpen(Duration.ofMillis(1));
-serverSends("ond\r\n"); server.close();
-assertThrows(EOFException.class, () -> client.checkOpen(TIMEOUT)); assertEquals("second", client.reply().text()); }
+    @Test
+    void noticesACloseBehindUnreadInputAndKeepsThatInput() throws IOException {
+        serverSends("+first\r\n+sec");
+        assertEquals("first", client.reply().text());
+        client.checkOpen(Duration.ofMillis(1));
+        serverSends("ond\r\n");
+        server.close();
+        assertThrows(EOFException.class, () -> client.checkOpen(TIMEOUT));
+        assertEquals("second", client.reply().text());
+    }
 }

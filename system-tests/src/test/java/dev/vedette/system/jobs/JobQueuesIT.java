@@ -3,7 +3,6 @@ package dev.vedette.system.jobs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.vedette.testkit.CpuHeavy;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Need;
 import dev.vedette.testkit.Node;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Job queues with default settings survive planned failovers and a rolling restart. The long round adds Celery, which has no
  * cluster client, more failovers, and a cluster without a write quorum.
  */
-@CpuHeavy
+// While a replica restarts, writes get NOREPLICAS unless the voters remove it from the in-sync set in time.
+@Isolated("allows no error reply, which needs voters that are not starved of CPU")
 class JobQueuesIT {
 
     private static final boolean LONG = Boolean.getBoolean("vedette.jobs.long");

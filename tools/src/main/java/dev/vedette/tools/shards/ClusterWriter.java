@@ -102,7 +102,8 @@ final class ClusterWriter implements AutoCloseable {
 
         void send() throws ToolException {
             if (!unsent.isEmpty()) {
-                receive(); connection.sendBatch(unsent);
+                receive();
+                connection.sendBatch(unsent);
                 inFlight = unsent;
                 unsent = new ArrayList<>();
                 unsentBytes = 0;

@@ -62,10 +62,14 @@ public record ClusterView(
         for (NodeView node : nodes) {
             ShardMap map = node.probed().shards();
             if (map != null
-                    && node.isReporting() && !maps.contains(map) && map.members().noneMatch(member -> covered.contains(member.clusterId()))) {
+                    && node.isReporting()
+                    && !maps.contains(map)
+                    && map.members().noneMatch(member -> covered.contains(member.clusterId()))) {
                 maps.add(map);
                 // A node that was just removed and reset must not hide the cluster, whose maps may still list it.
-if (!map.isLoneAndEmpty()) { map.members().forEach(member -> covered.add(member.clusterId())); }
+                if (!map.isLoneAndEmpty()) {
+                    map.members().forEach(member -> covered.add(member.clusterId()));
+                }
             }
         }
         if (!maps.stream().allMatch(ShardMap::isLoneAndEmpty)) {

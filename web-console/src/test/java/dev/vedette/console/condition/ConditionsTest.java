@@ -378,20 +378,23 @@ class ConditionsTest {
         assertEquals(code, codes().getFirst());
     }
 
-    @ParameterizedTest @ValueSource(strings = {MASTER, REPLICA})
-void aResetNodeDoesNotHideTheClusterThatStillListsIt(String reset) {
-String kept = reset.equals(MASTER) ? REPLICA : MASTER;
-report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1");
-report(REPLICA, NodeStatus.SERVER, "role:master|cluster_enabled:1");
-ShardMap.Shard full = new ShardMap.Shard(List.of(new ShardMap.Range(0, 16383)), List.of(new ShardMap.Member(kept, "a", true, "online")));
-ShardMap.Shard empty = new ShardMap.Shard(List.of(), List.of(new ShardMap.Member(reset, "b", true, "online")));
-ShardMap cluster = new ShardMap(List.of(full, empty));
-state.probed(kept, new Probed(Map.of(), "ok", cluster, List.of()));
-state.probed(reset, new Probed(Map.of(), "fail", new ShardMap(List.of(empty)), List.of()));
+    @ParameterizedTest
+    @ValueSource(strings = {MASTER, REPLICA})
+    void aResetNodeDoesNotHideTheClusterThatStillListsIt(String reset) {
+        String kept = reset.equals(MASTER) ? REPLICA : MASTER;
+        report(MASTER, NodeStatus.SERVER, "role:master|cluster_enabled:1");
+        report(REPLICA, NodeStatus.SERVER, "role:master|cluster_enabled:1");
+        ShardMap.Shard full = new ShardMap.Shard(
+                List.of(new ShardMap.Range(0, 16383)), List.of(new ShardMap.Member(kept, "a", true, "online")));
+        ShardMap.Shard empty = new ShardMap.Shard(List.of(), List.of(new ShardMap.Member(reset, "b", true, "online")));
+        ShardMap cluster = new ShardMap(List.of(full, empty));
+        state.probed(kept, new Probed(Map.of(), "ok", cluster, List.of()));
+        state.probed(reset, new Probed(Map.of(), "fail", new ShardMap(List.of(empty)), List.of()));
 
-assertEquals(List.of(cluster), state.view(nowMillis).shardMaps()); }
+        assertEquals(List.of(cluster), state.view(nowMillis).shardMaps());
+    }
 
-@Test
+    @Test
     void aReplicaThatAcknowledgesEachSecondMayBeFarBehind() {
         String lag = "connected_slaves:1|slave0:ip=127.0.0.1,port=6380,state=online,offset=1300000,lag=1";
         for (int second = 0; second <= 6; second++) {

@@ -107,7 +107,11 @@ final class BloomHandlers {
 
     static void insert(ModuleCall call) {
         Args args = call.args();
-        double errorRate = -1; long capacity = -1; long expansion = -1; boolean nonScaling = false; boolean creates = true;
+        double errorRate = -1;
+        long capacity = -1;
+        long expansion = -1;
+        boolean nonScaling = false;
+        boolean creates = true;
         int i = 2;
         for (; i < args.count() && !args.is(i, "items") && !call.failed(); i++) {
             if (args.is(i, "nocreate")) {
@@ -137,9 +141,9 @@ final class BloomHandlers {
         if (filter != null) {
             addItems(call, filter, i + 1, true, false);
         } else if (!call.failed() && creates) {
-errorRate = errorRate < 0 ? call.doubleDirective("bf-error-rate") : errorRate;
-capacity = capacity < 0 ? call.integerDirective("bf-initial-size") : capacity;
-expansion = expansion < 0 ? call.integerDirective("bf-expansion-factor") : expansion;
+            errorRate = errorRate < 0 ? call.doubleDirective("bf-error-rate") : errorRate;
+            capacity = capacity < 0 ? call.integerDirective("bf-initial-size") : capacity;
+            expansion = expansion < 0 ? call.integerDirective("bf-expansion-factor") : expansion;
             createAndAdd(call, new Parameters(errorRate, capacity, nonScaling ? 0 : expansion), i + 1, true);
         } else if (!call.failed()) {
             call.fail(NOT_FOUND);

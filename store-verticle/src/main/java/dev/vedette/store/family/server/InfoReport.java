@@ -116,10 +116,12 @@ public final class InfoReport {
         section("latencystats", "Latencystats", this::latencyStats);
         section("cluster", "Cluster", this::cluster);
         section("keyspace", "Keyspace", this::keyspace);
-        if (wanted == null || wanted.contains("tls")) { var tls = TlsInfo.fields(endpoints.encryption(), instance.clock.nowMillis());
-        if (!tls.isEmpty()) {
-            section("tls", "TLS", () -> tls.forEach(this::field));
-        } }
+        if (wanted == null || wanted.contains("tls")) {
+            var tls = TlsInfo.fields(endpoints.encryption(), instance.clock.nowMillis());
+            if (!tls.isEmpty()) {
+                section("tls", "TLS", () -> tls.forEach(this::field));
+            }
+        }
         return out.toString();
     }
 
