@@ -1,5 +1,7 @@
 package dev.vedette.sentinel;
 
+import dev.vedette.testkit.Needs;
+import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,6 +54,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Sentinel verticles monitor real redis-servers: alone, in a group, over Hazelcast, and beside real redis-sentinels. */
+@Needs(Need.REDIS)
 @ExtendWith(VertxExtension.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
