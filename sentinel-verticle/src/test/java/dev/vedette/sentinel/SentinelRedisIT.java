@@ -1,7 +1,5 @@
 package dev.vedette.sentinel;
 
-import dev.vedette.testkit.Needs;
-import dev.vedette.testkit.Need;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +11,8 @@ import dev.vedette.bus.remote.ClusterBus;
 import dev.vedette.testkit.Checkout;
 import dev.vedette.testkit.Eventually;
 import dev.vedette.testkit.Maker;
+import dev.vedette.testkit.Need;
+import dev.vedette.testkit.Needs;
 import dev.vedette.testkit.Node;
 import dev.vedette.testkit.Ports;
 import dev.vedette.testkit.TestClient;

@@ -180,6 +180,10 @@ class ForeignMemberIT {
                         List.of("127.0.0.1", Integer.toString(servers.get(1).port())),
                         () -> TestClient.list(sentinel.port(), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", MASTER));
             }
+            Eventually.holds(
+                    "the foreign member logs the cause",
+                    () -> assertTrue(Files.readString(directory.resolve("foreign.log"), StandardCharsets.UTF_8)
+                            .contains("this process was started without --cluster-secret-file")));
         } finally {
             foreign.leave().toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
         }
@@ -201,7 +205,5 @@ class ForeignMemberIT {
             client.text("AUTH", "open");
             assertEquals("0", client.text("EXISTS", "forged"));
         }
-        assertTrue(Files.readString(directory.resolve("foreign.log"), StandardCharsets.UTF_8)
-                .contains("this process was started without --cluster-secret-file"));
     }
 }
