@@ -19,13 +19,15 @@ final class DataBytes {
 
     private final Cells cells;
     private final CollectionPacking packing;
+    private final BlobHeap blobs;
     private long bytes;
     private long objects;
     private Entry[] dirty = new Entry[8];
     private int dirtyCount;
     private long changes;
 
-    DataBytes(Cells cells, CollectionPacking packing) {
+    DataBytes(Cells cells, CollectionPacking packing, BlobHeap blobs) {
+        this.blobs = blobs;
         this.packing = packing;
         this.cells = cells;
     }
@@ -44,6 +46,8 @@ final class DataBytes {
     /** Starts tracking an entry that was added to the table. */
     void added(Entry entry) {
         objects++;
+        entry.value.retain();
+        attachIfLarge(entry.value);
         entry.accounted = ~0;
         addDirty(entry);
     }
@@ -51,6 +55,7 @@ final class DataBytes {
     /** Stops tracking an entry that was removed from the table. */
     void removed(Entry entry) {
         objects--;
+        entry.value.release();
         bytes -= of(entry);
         entry.accounted = 0;
     }
@@ -64,6 +69,7 @@ final class DataBytes {
     /** Marks the entry as dirty. Call before modifying its value. */
     void markDirty(Entry entry) {
         changes++;
+        attachIfLarge(entry.value);
         if (entry.accounted >= 0) {
             entry.accounted = ~entry.accounted;
             addDirty(entry);
@@ -80,12 +86,13 @@ final class DataBytes {
         dirty[dirtyCount++] = entry;
     }
 
-    /** Remeasures the dirty entries and offers them for packing. */
+    /** Remeasures the dirty entries, moves large ones off-heap, and offers small ones for packing. */
     void measure() {
         for (int i = 0; i < dirtyCount; i++) {
             Entry entry = dirty[i];
             // Skips entries that were removed in the meantime, and duplicates that were already measured.
             if (entry.accounted < 0) {
+                attachIfLarge(entry.value);
                 packing.offer(entry);
                 int words = (int) Math.min(Integer.MAX_VALUE, (Entries.memoryBytes(entry) - Segment.SLOT_BYTES) / WORD);
                 bytes += (long) (words - ~entry.accounted) * WORD;
@@ -94,5 +101,11 @@ final class DataBytes {
         }
         Arrays.fill(dirty, 0, dirtyCount, null);
         dirtyCount = 0;
+    }
+
+    private void attachIfLarge(Value value) {
+        if (value.blobBytes() > Entries.PACKED_VALUE_BYTES_MAX) {
+            value.memory().attach(blobs);
+        }
     }
 }

@@ -31,6 +31,7 @@ public final class Database {
     static final class Content {
         final OpenCollections open;
         final Cells cells;
+        final BlobHeap blobs;
         final Defragmentation defragmentation;
         final CollectionPacking packing;
         final DataBytes bytes;
@@ -40,19 +41,26 @@ public final class Database {
         final ExpiryCycle expiryCycle = new ExpiryCycle();
         final CapacityTrimming trimming = new CapacityTrimming();
 
-        Content(PackableValue.@Nullable Factory collections) {
-            open = new OpenCollections(collections);
+        Content(Keyspace keyspace) {
+            blobs = keyspace.blobs();
+            open = new OpenCollections(keyspace.collections());
             cells = new Cells(open);
             defragmentation = new Defragmentation(cells);
             packing = new CollectionPacking(cells, open);
-            bytes = new DataBytes(cells, packing);
+            bytes = new DataBytes(cells, packing, blobs);
+        }
+
+        /** Frees all keys and values. */
+        void close(KeyTable table) {
+            cells.close();
+            blobs.flush(table);
         }
     }
 
     Database(Keyspace keyspace, int number) {
         this.keyspace = keyspace;
         this.number = number;
-        this.content = new Content(keyspace.collections());
+        this.content = new Content(keyspace);
         this.bySlot = keyspace.isBySlot();
         this.table = bySlot ? new SlotTable(content.cells) : new SingleTable(content.cells, 0);
     }
@@ -204,7 +212,7 @@ public final class Database {
     void prepareForWrite(Entry entry) {
         if (keyspace.isHeld(entry.value) || entry.value.isLent()) {
             keyspace.countCopyOnWrite(entry.value, DataBytes.of(entry));
-            entry.value = entry.value.successor();
+            entry.value = entry.value.handOver();
         }
         content.bytes.markDirty(entry);
     }
@@ -522,7 +530,7 @@ public final class Database {
     /** Like {@link #clear()}, but hands the old table to the active snapshots of the given keyspace. */
     void clear(Keyspace snapshotOwner) {
         snapshotOwner.discardTable(content, table);
-        content = new Content(keyspace.collections());
+        content = new Content(keyspace);
         setTable(bySlot ? new SlotTable(content.cells) : new SingleTable(content.cells, keyspace.snapshotNumber()));
     }
 

@@ -3,7 +3,9 @@ package dev.vedette.keyspace;
 import static dev.vedette.keyspace.NativeMemory.ALL;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One segment's entries as of a snapshot point: the cell IDs of packed entries, whose cells the keyspace leaves
- * unmodified, and copies of heap entries.
+ * unmodified, and copies of heap entries, whose values are pinned.
  *
  * <p>The keyspace's thread fills an instance. Each snapshot that receives it reads it through its own {@link Reader}.
  * The last {@link #release} returns it to the pool.
@@ -29,12 +31,17 @@ public final class HeldEntries {
         private static final long STEP_BYTES = 1 << 20;
 
         private final ConcurrentLinkedQueue<HeldEntries> idle = new ConcurrentLinkedQueue<>();
+        private final List<HeldEntries> all = new ArrayList<>();
         private @Nullable NativeMemory memory;
         private long usedBytes;
 
         HeldEntries take() {
             HeldEntries taken = idle.poll();
-            return taken == null ? new HeldEntries(this) : taken;
+            if (taken == null) {
+                taken = new HeldEntries(this);
+                all.add(taken);
+            }
+            return taken;
         }
 
         /**
@@ -58,6 +65,8 @@ public final class HeldEntries {
 
         /** Releases the pool's memory. No snapshot may be active, and all readers must have finished. */
         void close() {
+            // A cancelled snapshot does not release its entries.
+            all.forEach(HeldEntries::unpin);
             if (memory != null) {
                 memory.close(usedBytes);
             }
@@ -75,6 +84,7 @@ public final class HeldEntries {
     private int cellCount;
     private @Nullable Entry[] objects = new @Nullable Entry[0];
     private int objectCount;
+    private final List<ValueMemory> pinned = new ArrayList<>();
 
     private HeldEntries(Pool pool) {
         this.pool = pool;
@@ -115,6 +125,16 @@ public final class HeldEntries {
             objects = Arrays.copyOf(objects, Math.max(64, objectCount * 2));
         }
         objects[objectCount++] = held;
+        ValueMemory blobs = held.value.blobs;
+        if (blobs != null) {
+            blobs.pin();
+            pinned.add(blobs);
+        }
+    }
+
+    private void unpin() {
+        pinned.forEach(ValueMemory::unpin);
+        pinned.clear();
     }
 
     /** Sets the reference count: the number of {@link #release} calls to expect. */
@@ -126,6 +146,7 @@ public final class HeldEntries {
     }
 
     private void empty() {
+        unpin();
         cells = null;
         cellCount = 0;
         Arrays.fill(objects, 0, objectCount, null);

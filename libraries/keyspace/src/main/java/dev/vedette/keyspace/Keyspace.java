@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,11 @@ public final class Keyspace {
     private final Deque<Kept> kept = new ArrayDeque<>();
 
     /** Storage of flushed or replaced databases that active snapshots still need. */
-    private final List<Database.Content> discarded = new ArrayList<>();
+    private final Map<Database.Content, KeyTable> discarded = new HashMap<>();
+
+    private BlobHeap blobs = new BlobHeap();
+    /** The heaps of replaced datasets, until they are empty. */
+    private final List<BlobHeap> replacedBlobs = new ArrayList<>();
 
     private HeldEntries.Pool heldEntries = new HeldEntries.Pool();
     private long copyOnWriteBytes;
@@ -106,6 +112,19 @@ public final class Keyspace {
             openFrom = Integer.MAX_VALUE;
             openTo = 0;
         }
+        blobs.endCommand();
+    }
+
+    /**
+     * Allocates a new value's blobs off-heap from now on, so that a large value never passes through the heap. The value is
+     * freed when the command ends, unless it is stored or {@linkplain Value#retain retained}.
+     */
+    public void attach(Value value) {
+        blobs.attach(value);
+    }
+
+    BlobHeap blobs() {
+        return blobs;
     }
 
     /** Records that the database has an open collection. */
@@ -139,6 +158,9 @@ public final class Keyspace {
     public void adopt(Keyspace other) {
         writeBack();
         other.writeBack();
+        replacedBlobs.add(blobs);
+        blobs = other.blobs;
+        other.blobs = new BlobHeap();
         for (int i = 0; i < databases.length; i++) {
             databases[i].exchangeContent(other.databases[i]);
             Database old = other.databases[i];
@@ -158,12 +180,22 @@ public final class Keyspace {
 
     /** Returns the off-heap part of {@link #dataBytes}. */
     public long cellBytes() {
-        return sum(Database::cellBytes);
+        // A flushed table's blobs count as live until they are released.
+        return Math.min(dataBytes(), sum(Database::cellBytes) + blobs.liveBytes());
     }
 
-    /** Returns the resident bytes in free cells, which {@link #dataBytes} does not include. */
+    /** Returns the length of all off-heap blobs, including those that wait for a pinned reader or for {@link #defragment}. */
+    public long allocatedBlobBytes() {
+        long bytes = blobs.allocator.usedBytes();
+        for (BlobHeap replaced : replacedBlobs) {
+            bytes += replaced.allocator.usedBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns the resident bytes in free cells and between blobs, which {@link #dataBytes} does not include. */
     public long freeCellBytes() {
-        return sum(Database::freeCellBytes);
+        return sum(Database::freeCellBytes) + blobs.allocator.gapBytes();
     }
 
     /** Returns the part of {@link #dataBytes} used by the hash tables themselves. */
@@ -184,20 +216,30 @@ public final class Keyspace {
         for (Database database : databases) {
             database.clear();
         }
+        reclaimBlobs(System.nanoTime() + Long.MAX_VALUE / 2);
+    }
+
+    private boolean reclaimBlobs(long deadlineNanos) {
+        boolean more = blobs.reclaim(deadlineNanos);
+        for (BlobHeap replaced : replacedBlobs) {
+            more |= replaced.reclaim(deadlineNanos);
+        }
+        replacedBlobs.removeIf(replaced -> replaced.allocator.usedBytes() + replaced.allocator.gapBytes() == 0);
+        return more;
     }
 
     /**
-     * Packs small heap collections and compacts sparse cells so that memory is returned to the OS. Stops at the
-     * deadline ({@link System#nanoTime}). Invalidates all entries returned earlier. Does nothing during a snapshot.
+     * Frees removed values, packs small collections and compacts sparse memory to return it to the OS. Stops at the
+     * deadline ({@link System#nanoTime}). Invalidates all entries returned earlier. Cells stay during a snapshot.
      *
      * @return true if work remains
      */
     public boolean defragment(long deadlineNanos) {
-        if (isSnapshotActive()) {
-            return false;
-        }
         writeBack();
-        boolean more = false;
+        boolean more = reclaimBlobs(deadlineNanos);
+        if (isSnapshotActive()) {
+            return more;
+        }
         for (Database database : databases) {
             more |= database.defragment(deadlineNanos);
         }
@@ -322,6 +364,10 @@ public final class Keyspace {
 
     private KeyspaceSnapshot begin(SegmentVisitor visitor, @Nullable BitSet slots) {
         writeBack();
+        // Values that have grown must move off-heap before they are pinned.
+        for (Database database : databases) {
+            database.content().bytes.measure();
+        }
         if (snapshots.isEmpty()) {
             copyOnWriteBytes = 0;
         }
@@ -335,10 +381,10 @@ public final class Keyspace {
         snapshots.remove(snapshot);
         snapshotsChanged();
         freeKept();
-        discarded.removeIf(content -> {
-            boolean needed = isNeeded(content);
+        discarded.entrySet().removeIf(storage -> {
+            boolean needed = isNeeded(storage.getKey());
             if (!needed) {
-                content.cells.close();
+                storage.getKey().close(storage.getValue());
             }
             return !needed;
         });
@@ -396,7 +442,7 @@ public final class Keyspace {
 
     /**
      * Returns the number of removed values that Redis's lazy freeing would handle in the background: those with more
-     * than {@link #LAZY_FREE_THRESHOLD} allocations. Here, the GC frees them in every case.
+     * than {@link #LAZY_FREE_THRESHOLD} allocations. Here, all of them are freed lazily.
      */
     public long largeValuesRemoved() {
         return largeValuesRemoved;
@@ -484,9 +530,9 @@ public final class Keyspace {
             snapshot.retainDiscarded(content, table);
         }
         if (isNeeded(content)) {
-            discarded.add(content);
+            discarded.put(content, table);
         } else {
-            content.cells.close();
+            content.close(table);
         }
     }
 

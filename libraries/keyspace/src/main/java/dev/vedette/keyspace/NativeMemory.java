@@ -10,6 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reserved off-heap address range, managed with mmap(2), mprotect(2) and madvise(2). Only written pages use memory.
@@ -33,6 +34,7 @@ final class NativeMemory {
 
     private static final boolean MAC = System.getProperty("os.name", "").startsWith("Mac");
     private static final boolean LINUX = System.getProperty("os.name", "").equals("Linux");
+    private static final long OS_PAGE_BYTES_MAX = 64 << 10;
     private static final long RESERVED_BYTES_MIN = 64L << 20;
     /** Memory is released in chunks of this size so that other threads do not wait long for the kernel's mmap lock. */
     private static final long PIECE_BYTES = 64L << 20;
@@ -124,9 +126,24 @@ final class NativeMemory {
      * fail. If the process has an address space limit, a range takes at most a quarter of the remaining space.
      */
     static NativeMemory reserve(long wanted) {
+        return reserve(wanted, RESERVED_BYTES_MIN);
+    }
+
+    /** Reserves a range of at least {@code bytes} and makes a prefix writable. Returns null if either fails. */
+    static @Nullable NativeMemory map(long bytes, long writableBytes) {
+        long rounded = bytes + HUGE_PAGE_BYTES - 1 & -HUGE_PAGE_BYTES;
+        NativeMemory memory = reserve(rounded, rounded);
+        if (memory.bytes > 0 && memory.makeWritable(writableBytes)) {
+            return memory;
+        }
+        memory.close(0);
+        return null;
+    }
+
+    private static NativeMemory reserve(long wanted, long least) {
         if (NativeAccess.ENABLED && (LINUX || MAC)) {
             long most = ProcessLimits.addressBytesLeft() / 4;
-            for (long bytes = Math.min(wanted, most & -RESERVED_BYTES_MIN); bytes >= RESERVED_BYTES_MIN; bytes /= 2) {
+            for (long bytes = Math.min(wanted, most & -RESERVED_BYTES_MIN); bytes >= least; bytes /= 2) {
                 long from =
                         Calls.MMAP.call(0, bytes + HUGE_PAGE_BYTES, PROT_READ, MAP_PRIVATE_ANONYMOUS_NORESERVE, -1, 0);
                 if (from != FAILED) {
@@ -153,10 +170,11 @@ final class NativeMemory {
      */
     boolean makeWritable(long end) {
         if (end > writableBytes) {
-            if (!Calls.MPROTECT.succeeds(address + writableBytes, end - writableBytes, PROT_READ_WRITE)) {
+            long pageEnd = end + OS_PAGE_BYTES_MAX - 1 & -OS_PAGE_BYTES_MAX;
+            if (!Calls.MPROTECT.succeeds(address + writableBytes, pageEnd - writableBytes, PROT_READ_WRITE)) {
                 return false;
             }
-            writableBytes = end;
+            writableBytes = pageEnd;
         }
         return true;
     }

@@ -16,6 +16,80 @@ public abstract class Value {
     /** The number of the newest snapshot that captured this value; see {@link Keyspace#isHeld}. */
     long heldBySnapshot;
 
+    /** Null until the value allocates a blob, and after its release. */
+    @Nullable
+    ValueMemory blobs;
+    /** The number of keys and other holders; see {@link #retain}. */
+    private short holders;
+
+    private boolean lent;
+
+    /** Returns the owner of this value's blobs. Only code that modifies the value may call this. */
+    protected final ValueMemory memory() {
+        if (blobs == null) {
+            blobs = new ValueMemory();
+        }
+        return blobs;
+    }
+
+    /** Returns {@link ValueMemory#bytes}, or 0 if the value has no blobs. */
+    public final long blobBytes() {
+        return blobs == null ? 0 : blobs.bytes();
+    }
+
+    /** Takes over the blobs of the value that this one replaces. Call first in a {@link #successor} that shares blobs. */
+    protected final void inheritMemory(Value predecessor) {
+        blobs = predecessor.blobs;
+    }
+
+    /** Allocates this new value's blobs off-heap if the original's are; see {@link Keyspace#attach}. Call first in {@link #copy}. */
+    protected final void allocateLike(Value original) {
+        BlobHeap heap = original.heap();
+        if (heap != null) {
+            heap.attach(this);
+        }
+    }
+
+    /** Keeps this object's content readable after the command ends. Meanwhile, writes go to a {@link #successor}. */
+    public final ValueMemory.Pin pin() {
+        lent = true;
+        return memory().newPin();
+    }
+
+    /** Keeps a value that has no key alive and writable until {@link #release}, for example while it is being loaded. */
+    public final void retain() {
+        holders++;
+    }
+
+    /** Undoes {@link #retain}. Without a key or another holder, the value is freed when the command ends. */
+    public final void release() {
+        BlobHeap heap = heap();
+        if (--holders == 0 && heap != null) {
+            heap.releaseIfUnheld(this);
+        }
+    }
+
+    final void releaseIfUnheld() {
+        if (holders == 0 && blobs != null) {
+            blobs.release();
+            blobs = null;
+        }
+    }
+
+    private @Nullable BlobHeap heap() {
+        return blobs == null ? null : blobs.heap();
+    }
+
+    /** Returns the {@link #successor}, which takes this value's place under its key. */
+    final Value handOver() {
+        Value next = successor();
+        next.retain();
+        if (next.blobs != blobs) {
+            release();
+        }
+        return next;
+    }
+
     /**
      * Returns a writable copy that replaces this value in the keyspace when a snapshot holds it (copy-on-write). This
      * object is never modified again, and other threads may be iterating over its elements.
@@ -29,7 +103,7 @@ public abstract class Value {
      * #successor}.
      */
     boolean isLent() {
-        return false;
+        return lent && blobs != null && blobs.isPinned();
     }
 
     /** Returns the kind of value. Every type beyond Redis's built-in ones is {@link ValueType#MODULE}. */
@@ -108,6 +182,6 @@ public abstract class Value {
         return null;
     }
 
-    /** Returns an independent copy with the same content and encoding. */
+    /** Returns an independent copy with the same content and encoding. It must share no {@link Blob} with this value. */
     public abstract Value copy();
 }

@@ -1,0 +1,227 @@
+package dev.vedette.keyspace;
+
+import static dev.vedette.keyspace.NativeMemory.ALL;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A resizable byte array that belongs to one value. Its bytes are on the heap while the value is small, and off-heap
+ * afterwards; {@link ValueMemory} has the ownership rule. Numbers are little-endian.
+ *
+ * <p>Every access is bounds-checked, and a freed blob has length 0. A use after free therefore throws {@link
+ * IndexOutOfBoundsException}, and never returns another value's bytes.
+ */
+public final class Blob {
+
+    private static final ValueLayout.OfChar CHAR = ValueLayout.JAVA_CHAR_UNALIGNED.withOrder(LITTLE_ENDIAN);
+    private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(LITTLE_ENDIAN);
+    private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(LITTLE_ENDIAN);
+    private static final VarHandle CHARS = MethodHandles.byteArrayViewVarHandle(char[].class, LITTLE_ENDIAN);
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, LITTLE_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, LITTLE_ENDIAN);
+
+    /** The memory that a blob needs besides its content. */
+    public static final int OVERHEAD_BYTES = 64;
+
+    final ValueMemory owner;
+    /** The number of pins that the owner had granted when this blob was allocated. */
+    final int generation;
+
+    int length;
+    /** The content, if it is on the heap. */
+    byte @Nullable [] array;
+    /** The location of the content, if it is off-heap. */
+    long address;
+
+    @Nullable
+    Region region;
+
+    int indexInRegion;
+    /** Links in the owner's list of live or of retired blobs. {@code previous} is this blob itself once it is freed. */
+    @Nullable
+    Blob previous;
+
+    @Nullable
+    Blob next;
+
+    Blob(ValueMemory owner, int generation) {
+        this.owner = owner;
+        this.generation = generation;
+    }
+
+    public int length() {
+        return length;
+    }
+
+    // ------------------------------------------------------------------ lifetime
+
+    /** Returns whether a pinned reader may see this blob. A frozen blob can be read and freed, but not modified. */
+    public boolean isFrozen() {
+        return owner.isFrozen(this);
+    }
+
+    /** Returns this blob if it may be modified. Otherwise frees it and returns a copy. */
+    public Blob writable() {
+        return resized(length);
+    }
+
+    /** Like {@link #writable}, and also truncates the content or pads it with zeros. */
+    public Blob resized(int newLength) {
+        return owner.resize(this, newLength);
+    }
+
+    /** Frees a blob that its value no longer uses. Pinned readers can still read it. */
+    public void free() {
+        owner.free(this);
+    }
+
+    // ------------------------------------------------------------------ reading
+
+    public byte get(int at) {
+        return array != null ? array[at] : ALL.get(JAVA_BYTE, address(at, 1));
+    }
+
+    public char getChar(int at) {
+        return array != null ? (char) CHARS.get(array, at) : ALL.get(CHAR, address(at, Character.BYTES));
+    }
+
+    public int getInt(int at) {
+        return array != null ? (int) INTS.get(array, at) : ALL.get(INT, address(at, Integer.BYTES));
+    }
+
+    public long getLong(int at) {
+        return array != null ? (long) LONGS.get(array, at) : ALL.get(LONG, address(at, Long.BYTES));
+    }
+
+    /** Copies {@code count} bytes to the array. */
+    public void read(int at, byte[] to, int offset, int count) {
+        if (array != null) {
+            System.arraycopy(array, at, to, offset, count);
+        } else {
+            MemorySegment.copy(ALL, JAVA_BYTE, address(at, count), to, offset, count);
+        }
+    }
+
+    /** Returns a copy of a range. */
+    public byte[] toArray(int at, int count) {
+        byte[] copy = new byte[count];
+        read(at, copy, 0, count);
+        return copy;
+    }
+
+    /** Compares a range with a range of the array, like {@link Arrays#compareUnsigned(byte[], byte[])}. */
+    public int compare(int at, int count, byte[] other, int offset, int otherCount) {
+        if (array != null) {
+            return Arrays.compareUnsigned(array, at, at + count, other, offset, offset + otherCount);
+        }
+        long from = address(at, count);
+        int common = Math.min(count, otherCount);
+        int i = 0;
+        while (i <= common - Long.BYTES && ALL.get(LONG, from + i) == (long) LONGS.get(other, offset + i)) {
+            i += Long.BYTES;
+        }
+        for (; i < common; i++) {
+            int order = Byte.compareUnsigned(ALL.get(JAVA_BYTE, from + i), other[offset + i]);
+            if (order != 0) {
+                return order;
+            }
+        }
+        return count - otherCount;
+    }
+
+    /**
+     * Returns a read-only view of a range, without copying. The view does not notice a resize, free or move: keep it
+     * only during the current call, or while holding a {@link ValueMemory.Pin}.
+     */
+    public MemorySegment view(int at, int count) {
+        return segment(at, count).asReadOnly();
+    }
+
+    // ------------------------------------------------------------------ writing
+
+    public void set(int at, byte value) {
+        checkWritable();
+        if (array != null) {
+            array[at] = value;
+        } else {
+            ALL.set(JAVA_BYTE, address(at, 1), value);
+        }
+    }
+
+    public void setChar(int at, char value) {
+        checkWritable();
+        if (array != null) {
+            CHARS.set(array, at, value);
+        } else {
+            ALL.set(CHAR, address(at, Character.BYTES), value);
+        }
+    }
+
+    public void setInt(int at, int value) {
+        checkWritable();
+        if (array != null) {
+            INTS.set(array, at, value);
+        } else {
+            ALL.set(INT, address(at, Integer.BYTES), value);
+        }
+    }
+
+    public void setLong(int at, long value) {
+        checkWritable();
+        if (array != null) {
+            LONGS.set(array, at, value);
+        } else {
+            ALL.set(LONG, address(at, Long.BYTES), value);
+        }
+    }
+
+    /** Copies {@code count} bytes from the array. */
+    public void write(int at, byte[] from, int offset, int count) {
+        checkWritable();
+        if (array != null) {
+            System.arraycopy(from, offset, array, at, count);
+        } else {
+            MemorySegment.copy(from, offset, ALL, JAVA_BYTE, address(at, count), count);
+        }
+    }
+
+    /** Copies {@code count} bytes from a blob, which may be this one. The ranges may overlap. */
+    public void write(int at, Blob from, int offset, int count) {
+        checkWritable();
+        if (from.array != null) {
+            write(at, from.array, offset, count);
+        } else if (array != null) {
+            from.read(offset, array, at, count);
+        } else {
+            MemorySegment.copy(ALL, from.address(offset, count), ALL, address(at, count), count);
+        }
+    }
+
+    /** Sets a range to zeros. */
+    public void clear(int at, int count) {
+        checkWritable();
+        segment(at, count).fill((byte) 0);
+    }
+
+    private void checkWritable() {
+        if (BlobAllocator.AUDIT && isFrozen()) {
+            throw new IllegalStateException("write to a blob that a pinned reader can see");
+        }
+    }
+
+    MemorySegment segment(int at, int count) {
+        return array != null ? MemorySegment.ofArray(array).asSlice(at, count) : ALL.asSlice(address(at, count), count);
+    }
+
+    private long address(int at, int count) {
+        return address + Objects.checkFromIndexSize(at, count, length);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.vedette.keyspace;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * The off-heap memory of a dataset's large values. Frees the blobs of removed values and of flushed tables in small
+ * steps, so that no command waits for a large value. Each allocation takes some of these steps first, so garbage cannot
+ * outgrow the writes.
+ *
+ * <p>Thread: the thread that owns the keyspace, except for {@link #scheduleSweep}.
+ */
+final class BlobHeap {
+
+    /** An allocation takes one step for this many bytes. */
+    private static final int BYTES_PER_STEP = 512;
+
+    private static final int STEPS_MIN = 4;
+    private static final int STEPS_MAX = 4096;
+
+    final BlobAllocator allocator = new BlobAllocator();
+
+    /** Values that are released when the command ends, unless they have a holder by then. */
+    private final Queue<Value> unheld = new ArrayDeque<>();
+    /** Lock-free, because a low-priority snapshot thread must not hold a lock that the event loop needs. */
+    private final Queue<ValueMemory> sweepable = new ConcurrentLinkedQueue<>();
+
+    private final Queue<KeyTable> flushed = new ArrayDeque<>();
+    private long flushedCursor;
+    private long liveBytes;
+
+    /** Returns the total length of the blobs that values still use. */
+    long liveBytes() {
+        return liveBytes;
+    }
+
+    void countLive(long change) {
+        liveBytes += change;
+    }
+
+    /** See {@link BlobAllocator#place}. */
+    boolean place(Blob blob, int length, int zerosFrom) {
+        int steps = Math.clamp(length / BYTES_PER_STEP, STEPS_MIN, STEPS_MAX);
+        long goal = allocator.usedBytes() - 2L * length;
+        if (sweepable.isEmpty()) {
+            releaseFlushedSegment();
+        }
+        while (steps > 0 && allocator.usedBytes() > goal && sweep()) {
+            steps--;
+        }
+        return allocator.place(blob, length, zerosFrom);
+    }
+
+    /** See {@link Keyspace#attach}. */
+    void attach(Value value) {
+        value.memory().attach(this);
+        releaseIfUnheld(value);
+    }
+
+    /** Releases the value when the command ends, unless it has a holder by then. */
+    void releaseIfUnheld(Value value) {
+        unheld.add(value);
+    }
+
+    void endCommand() {
+        for (Value value = unheld.poll(); value != null; value = unheld.poll()) {
+            value.releaseIfUnheld();
+        }
+    }
+
+    /** Releases the values of a table that no database and no snapshot uses any more. */
+    void flush(KeyTable table) {
+        if (liveBytes > 0 && table.size() > 0) {
+            flushed.add(table);
+        }
+    }
+
+    void scheduleSweep(ValueMemory memory) {
+        sweepable.add(memory);
+    }
+
+    /** Frees garbage and compacts until the deadline ({@link System#nanoTime}). Returns true if work remains. */
+    boolean reclaim(long deadlineNanos) {
+        endCommand();
+        while (sweep() || releaseFlushedSegment() || allocator.compact()) {
+            endCommand();
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean sweep() {
+        ValueMemory memory = sweepable.peek();
+        if (memory != null && !memory.sweep()) {
+            sweepable.remove();
+        }
+        return memory != null;
+    }
+
+    private boolean releaseFlushedSegment() {
+        KeyTable table = flushed.peek();
+        if (table == null) {
+            return false;
+        }
+        Segment segment = table.segmentAt(flushedCursor);
+        for (int slot = 0; segment.mayHaveObjects() && slot < segment.slotCount(); slot++) {
+            if (segment.isUsed(slot) && segment.cellId(slot) == 0) {
+                segment.object(slot).value.release();
+            }
+        }
+        flushedCursor = table.after(flushedCursor, segment);
+        if (flushedCursor == 0) {
+            flushed.remove();
+        }
+        return true;
+    }
+}
