@@ -12,12 +12,16 @@ import java.util.Objects;
  */
 public final class ContentDigest implements ValueDigest {
 
+    private static final int PIECE_BYTES = 4096;
+
     private final HashStream64 hash = Hashing.komihash5_0().hashStream();
     private final HashStream64 element = Hashing.komihash5_0().hashStream();
     private final Scope scope;
 
     /** The sum of the hashes of unordered elements. */
     private long unordered;
+
+    private byte[] piece = new byte[0];
 
     private ContentDigest(Scope scope) {
         this.scope = scope;
@@ -60,6 +64,16 @@ public final class ContentDigest implements ValueDigest {
     }
 
     @Override
+    public void ordered(Blob blob, int at, int length) {
+        put(hash, blob, at, length);
+    }
+
+    @Override
+    public void member(Blob blob, int at, int length) {
+        unordered += put(element.reset(), blob, at, length).getAsLong();
+    }
+
+    @Override
     public void member(byte[] array, int offset, int length) {
         unordered += put(element.reset(), array, offset, length).getAsLong();
     }
@@ -69,6 +83,21 @@ public final class ContentDigest implements ValueDigest {
         // Adding zero turns -0 into 0, as the compact encodings do.
         unordered += put(element.reset(), array, offset, length)
                 .putDouble(score + 0.0)
+                .getAsLong();
+    }
+
+    @Override
+    public void member(Blob blob, int at, int length, double score) {
+        unordered +=
+                put(element.reset(), blob, at, length).putDouble(score + 0.0).getAsLong();
+    }
+
+    @Override
+    public void field(
+            Blob fields, int fieldAt, int fieldLength, Blob values, int valueAt, int valueLength, long expireAtMillis) {
+        put(element.reset(), fields, fieldAt, fieldLength);
+        unordered += put(element, values, valueAt, valueLength)
+                .putLong(expireAtMillis)
                 .getAsLong();
     }
 
@@ -89,5 +118,22 @@ public final class ContentDigest implements ValueDigest {
 
     private static HashStream64 put(HashStream64 to, byte[] array, int offset, int length) {
         return to.putInt(length).putBytes(array, offset, length);
+    }
+
+    private HashStream64 put(HashStream64 to, Blob blob, int at, int length) {
+        return putContent(to.putInt(length), blob, at, length);
+    }
+
+    private HashStream64 putContent(HashStream64 to, Blob blob, int at, int length) {
+        if (piece.length < Math.min(length, PIECE_BYTES)) {
+            piece = new byte[(int) Math.min(2L * length, PIECE_BYTES)];
+        }
+        for (int done = 0; done < length; ) {
+            int count = Math.min(piece.length, length - done);
+            blob.read(at + done, piece, 0, count);
+            to.putBytes(piece, 0, count);
+            done += count;
+        }
+        return to;
     }
 }

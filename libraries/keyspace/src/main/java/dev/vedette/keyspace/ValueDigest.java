@@ -2,7 +2,7 @@ package dev.vedette.keyspace;
 
 import java.nio.ByteBuffer;
 
-/** Receives a value's content from {@link Value#digest}. Arrays are passed by reference and are not retained. */
+/** Receives a value's content from {@link Value#digest}. Arrays and blobs are not retained. */
 public interface ValueDigest {
 
     /** How much of a value's state the digest covers. */
@@ -20,6 +20,8 @@ public interface ValueDigest {
     /** Adds bytes whose position in the value matters. */
     void ordered(byte[] array, int offset, int length);
 
+    void ordered(Blob blob, int at, int length);
+
     default void ordered(byte[] bytes) {
         ordered(bytes, 0, bytes.length);
     }
@@ -31,8 +33,12 @@ public interface ValueDigest {
     /** Adds a member whose position does not matter. */
     void member(byte[] array, int offset, int length);
 
+    void member(Blob blob, int at, int length);
+
     /** Adds a member with its score. Its position does not matter. */
     void member(byte[] array, int offset, int length, double score);
+
+    void member(Blob blob, int at, int length, double score);
 
     /**
      * Adds a field with its value. Its position does not matter.
@@ -47,4 +53,7 @@ public interface ValueDigest {
             int valueOffset,
             int valueLength,
             long expireAtMillis);
+
+    void field(
+            Blob fields, int fieldAt, int fieldLength, Blob values, int valueAt, int valueLength, long expireAtMillis);
 }

@@ -1,5 +1,7 @@
 package dev.vedette.store.extension;
 
+import dev.vedette.keyspace.Blob;
+import dev.vedette.keyspace.Value;
 import dev.vedette.syntax.Doubles;
 import dev.vedette.wire.resp.Reply;
 
@@ -34,6 +36,15 @@ public interface ReplyWriter {
 
     /** Writes an array range as a bulk string. */
     void bulk(byte[] array, int offset, int count);
+
+    /** Writes a copy of a blob range as a bulk string. */
+    void bulk(Blob blob, int at, int count);
+
+    /**
+     * Writes a range of one of the value's blobs as a bulk string. A long range is not copied: the value is {@linkplain
+     * Value#pin pinned} until it has been sent, so the current command must not modify the value afterwards.
+     */
+    void bulk(Value owner, Blob blob, int at, int count);
 
     /** Writes text as a UTF-8 bulk string. */
     void bulk(String text);

@@ -1,5 +1,6 @@
 package dev.vedette.store.family.server;
 
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Database;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.Keyspace;
@@ -73,26 +74,45 @@ final class DatasetDigest {
 
     // ------------------------------------------------------------------ add and mix
 
-    private void hash(byte[] array, int offset, int length) {
-        sha1.update(array, offset, length);
+    private void feed(Blob blob, int at, int length) {
+        sha1.update(blob.view(at, length).asByteBuffer());
+    }
+
+    private void finish(byte[] into) {
         try {
-            sha1.digest(hash, 0, BYTES);
+            sha1.digest(into, 0, BYTES);
         } catch (DigestException e) {
             throw new IllegalStateException("SHA-1 digest did not fit in 20 bytes", e);
         }
     }
 
-    private void add(byte[] to, byte[] array, int offset, int length) {
-        hash(array, offset, length);
+    /** Adds the item that was fed to {@link #sha1}. */
+    private void addFed(byte[] to) {
+        finish(hash);
         for (int i = 0; i < BYTES; i++) {
             to[i] ^= hash[i];
         }
     }
 
+    private void mixFed(byte[] to) {
+        addFed(to);
+        sha1.update(to);
+        finish(to);
+    }
+
+    private void add(byte[] to, byte[] array, int offset, int length) {
+        sha1.update(array, offset, length);
+        addFed(to);
+    }
+
     private void mix(byte[] to, byte[] array, int offset, int length) {
-        add(to, array, offset, length);
-        hash(to, 0, BYTES);
-        System.arraycopy(hash, 0, to, 0, BYTES);
+        sha1.update(array, offset, length);
+        mixFed(to);
+    }
+
+    private void mix(byte[] to, Blob blob, int at, int length) {
+        feed(blob, at, length);
+        mixFed(to);
     }
 
     private void mix(byte[] to, byte[] bytes) {
@@ -146,6 +166,17 @@ final class DatasetDigest {
         }
 
         @Override
+        public void ordered(Blob blob, int at, int length) {
+            mix(to, blob, at, length);
+        }
+
+        @Override
+        public void member(Blob blob, int at, int length) {
+            feed(blob, at, length);
+            addFed(to);
+        }
+
+        @Override
         public void member(byte[] array, int offset, int length) {
             add(to, array, offset, length);
         }
@@ -154,6 +185,17 @@ final class DatasetDigest {
         public void member(byte[] array, int offset, int length, double score) {
             Arrays.fill(one, (byte) 0);
             mix(one, array, offset, length);
+            addWithScore(score);
+        }
+
+        @Override
+        public void member(Blob blob, int at, int length, double score) {
+            Arrays.fill(one, (byte) 0);
+            mix(one, blob, at, length);
+            addWithScore(score);
+        }
+
+        private void addWithScore(double score) {
             mix(one, RespEncoder.doubleText(score).getBytes(StandardCharsets.US_ASCII));
             add(to, one, 0, BYTES);
         }
@@ -170,6 +212,25 @@ final class DatasetDigest {
             Arrays.fill(one, (byte) 0);
             mix(one, fields, fieldOffset, fieldLength);
             mix(one, values, valueOffset, valueLength);
+            addWithExpiry(expireAtMillis);
+        }
+
+        @Override
+        public void field(
+                Blob fields,
+                int fieldAt,
+                int fieldLength,
+                Blob values,
+                int valueAt,
+                int valueLength,
+                long expireAtMillis) {
+            Arrays.fill(one, (byte) 0);
+            mix(one, fields, fieldAt, fieldLength);
+            mix(one, values, valueAt, valueLength);
+            addWithExpiry(expireAtMillis);
+        }
+
+        private void addWithExpiry(long expireAtMillis) {
             if (expireAtMillis != -1) {
                 add(one, FIELD_EXPIRES, 0, FIELD_EXPIRES.length);
             }

@@ -1,7 +1,9 @@
 package dev.vedette.store.state.session;
 
+import dev.vedette.keyspace.Blob;
 import dev.vedette.keyspace.Entries;
 import dev.vedette.keyspace.StringValue;
+import dev.vedette.keyspace.Value;
 import dev.vedette.store.extension.ReplyWriter;
 import dev.vedette.syntax.ByteText;
 import dev.vedette.syntax.Decimals;
@@ -541,6 +543,24 @@ public final class Replies implements ReplyWriter {
         to[at + count] = '\r';
         to[at + count + 1] = '\n';
         length = at + count + 2;
+    }
+
+    @Override
+    public void bulk(Blob blob, int at, int count) {
+        if (muted) {
+            return;
+        }
+        header('$', count);
+        ensure(count + 2);
+        blob.read(at, buffer, length, count);
+        length += count;
+        buffer[length++] = '\r';
+        buffer[length++] = '\n';
+    }
+
+    @Override
+    public void bulk(Value owner, Blob blob, int at, int count) {
+        bulk(blob, at, count);
     }
 
     /** Writes a non-integer string entry as a bulk string. */
